@@ -21,9 +21,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// The only way from requests to data. Decides who serves a read or takes a write, and tells clients in their words what
 /// has failed. Any thread; nothing blocks.
@@ -97,7 +99,8 @@ public final class Coordinator {
                         new Ballots(wallMicros, random.nextLong()),
                         environment.nanoTime(),
                         environment.timer(),
-                        random);
+                        random,
+                        environment.queued());
         server =
                 new ReplicaServer(
                         storage,
@@ -397,12 +400,20 @@ public final class Coordinator {
     /// Where several nodes have the rows, a conditional write is decided among them.
     ///
     /// @param partition token, length and key
-    /// @param serial at which it is decided
     /// @param rows by which it is decided; the replicas answer with them at once if they can
-    /// @throws CqlException.Unavailable if too few replicas are up for it
-    public PaxosRequest decide(
-            ServedTable table, byte[] partition, ConsistencyLevel serial, ReadCommand rows) {
-        return new PaxosRequest(paxos, table, partition, serial, rows.copy());
+    /// @param serial at which it is decided
+    /// @param commit at which it is written
+    /// @param loop that runs the caller, and goes on when replicas have answered; null to wait here until it is over
+    /// @throws CqlException.Unavailable if too few replicas are up for it; the write hears nothing then
+    public void decide(
+            ConditionalWrite write,
+            byte[] partition,
+            ReadCommand rows,
+            ConsistencyLevel serial,
+            ConsistencyLevel commit,
+            @Nullable Executor loop) {
+        PaxosRequest.Change change = new PaxosRequest.Change(write, rows.copy(), commit);
+        new PaxosRequest(paxos, rows.table(), partition, serial, change, loop).begin();
     }
 
     /// Has a read at a serial level, which comes next, see all that was decided before.

@@ -8,22 +8,17 @@ import io.helenus.engine.coordinator.paxos.Proposal;
 import io.helenus.engine.coordinator.paxos.Proposer;
 import io.helenus.engine.coordinator.paxos.Proposer.Step;
 import io.helenus.engine.error.CqlException;
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// A request that changes a partition if a condition holds, or reads what was decided last, where several nodes have
-/// the rows. Of the request's thread, which waits.
-///
-/// ```
-/// boolean isOpen = request.begin();
-/// while (isOpen) { // others may come in between: then all of it begins anew
-///     read request.rows(…), or if there are none the partition at the serial level
-///     isOpen = there is something to write ? request.change(mutation) : request.leave();
-/// }
-/// if (request.isDecided()) request.commit(…);
-/// ```
+/// the rows: does what its [Proposer] says, in [Steps].
 public final class PaxosRequest {
     /// Replicas keep ballots so long, or as long as deletions.
     private static final int KEPT_SECONDS_MIN = 3 * 60 * 60;
@@ -36,50 +31,59 @@ public final class PaxosRequest {
 
     private static final int DOUBLINGS_MAX = 6;
 
+    /// What a conditional write has that a read has not.
+    ///
+    /// @param rows by which it is decided
+    /// @param commit at which it is written
+    record Change(ConditionalWrite write, ReadCommand rows, ConsistencyLevel commit) {}
+
     private final PaxosRequests parts;
     private final ServedTable table;
     private final byte[] partition;
     private final ConsistencyLevel level;
-    private final @Nullable ReadCommand wanted; // null if it changes nothing
+    private final @Nullable Change change; // null if it only reads
     private final KeyspaceReplicas keyspace;
     private final ReplicaSet replicas;
     private final int required;
     private final int keptSeconds;
     private final Proposer proposer;
-    private final Wakeup wakeup = new Wakeup();
+    private final Steps steps;
     private final long endNanos;
     private int granted; // in the last round
     private int contentions;
-    private boolean isDecided;
     private @Nullable SpreadRows rows; // that came with the promises
 
     /// @param partition token, length and key
     /// @param level serial
-    /// @param wanted the rows by which it is decided; null to change nothing, but see what was decided last
+    /// @param change null to change nothing, but see what was decided last
+    /// @param loop see [Steps]
     /// @throws CqlException.Unavailable if too few replicas are up
     PaxosRequest(
             PaxosRequests parts,
             ServedTable table,
             byte[] partition,
             ConsistencyLevel level,
-            @Nullable ReadCommand wanted) {
+            @Nullable Change change,
+            @Nullable Executor loop) {
         this.parts = parts;
         this.table = table;
         this.partition = partition;
         this.level = level;
-        this.wanted = wanted;
+        this.change = change;
+        steps = new Steps(loop, this::end);
         keyspace = table.replicas();
         replicas = keyspace.of(RowKeys.token(partition, 0));
         required = keyspace.requireAliveForWrite(replicas, level);
         keptSeconds = Math.clamp(table.graceSeconds(), KEPT_SECONDS_MIN, KEPT_SECONDS_MAX);
-        proposer = new Proposer(PaxosRules.STANDARD, parts.ballots(), required, wanted == null);
+        proposer = new Proposer(PaxosRules.STANDARD, parts.ballots(), required, change == null);
         endNanos = parts.nanoTime().getAsLong() + parts.calls().timeouts().conditional().toNanos();
     }
 
-    /// @return whether the partition is to be read now and decided on; if not, it is over
-    /// @throws CqlException if others were in the way for too long, or too few replicas answered
-    public boolean begin() {
-        return run(proposer.begin());
+    /// Without a loop this returns when the request is over.
+    ///
+    /// @throws CqlException of a read, if others were in the way for too long, or too few replicas answered
+    void begin() {
+        steps.begin(() -> take(proposer.begin()));
     }
 
     /// The rows to decide by, if they came with the promises, and nothing was decided since that they might lack. Once.
@@ -88,7 +92,7 @@ public final class PaxosRequest {
     public @Nullable RowAccess rows(ReadCommand command) {
         SpreadRows known = rows;
         rows = null;
-        return known != null && wanted != null && wanted.readsTheSameAs(command) ? known : null;
+        return known != null && change().rows().readsTheSameAs(command) ? known : null;
     }
 
     /// For what is written now, at least: later than all that was decided before.
@@ -96,79 +100,42 @@ public final class PaxosRequest {
         return proposer.ballot().micros();
     }
 
-    /// To be asked before a change is proposed: once decided, it is written, whoever is told so.
+    /// To be asked when the conditions hold: once decided, a change is written, whoever is told so.
     ///
-    /// @param commit at which it will be written
     /// @throws CqlException.Unavailable if too few replicas are up for that
-    public void requireCommit(ConsistencyLevel commit) {
-        int _ = keyspace.requireAliveForWrite(replicas, commit);
+    public void requireCommit() {
+        int _ = keyspace.requireAliveForWrite(replicas, change().commit());
     }
 
-    /// Proposes the one mutation of a batch.
-    ///
-    /// @return whether to read and decide anew
-    /// @throws CqlException as [#begin]; whether it is applied may then not be known
-    public boolean change(MutationBatch batch) {
-        if (batch.count() != 1) {
-            throw new IllegalArgumentException(
-                    "%d partitions are to be changed at once".formatted(batch.count()));
+    private Change change() {
+        if (change == null) {
+            throw new IllegalStateException("A read changes nothing");
         }
-        return run(proposer.change(batch.mutation(0).toArray()));
+        return change;
     }
 
-    /// Writes nothing.
-    ///
-    /// @return whether to read and decide anew
-    public boolean leave() {
-        return run(proposer.leave());
-    }
-
-    /// Whether the change is decided; everybody who comes later sees it.
-    public boolean isDecided() {
-        return isDecided;
-    }
-
-    private boolean run(Step first) {
-        Step step = first;
-        while (true) {
-            step =
-                    switch (step) {
-                        case PREPARE -> prepare();
-                        case PROPOSE -> propose();
-                        case COMMIT -> {
-                            finish();
-                            yield proposer.committed();
-                        }
-                        case BACK_OFF -> {
-                            backOff();
-                            yield proposer.begin();
-                        }
-                        case UNKNOWN -> throw unknown();
-                        case DECIDE, APPLIED, LEFT -> step;
-                    };
-            if (step == Step.DECIDE || step == Step.APPLIED || step == Step.LEFT) {
-                isDecided = step == Step.APPLIED;
-                if (step == Step.LEFT && proposer.ending() != null) {
-                    tellAll(proposer.ending());
-                }
-                return step == Step.DECIDE;
-            }
+    private void take(Step step) {
+        switch (step) {
+            case PREPARE -> prepare();
+            case DECIDE -> decide();
+            case PROPOSE -> propose();
+            case COMMIT -> finish();
+            case BACK_OFF -> backOff();
+            case APPLIED -> commit();
+            case LEFT -> leave();
+            case UNKNOWN -> throw unknown();
         }
+    }
+
+    private void end(RuntimeException failure) {
+        if (change == null) {
+            throw failure;
+        }
+        change.write().failed(failure);
     }
 
     private long nanosLeft() {
         return endNanos - parts.nanoTime().getAsLong();
-    }
-
-    private PaxosRound await(PaxosRound round) {
-        wakeup.await(round::isOver);
-        granted = round.granted();
-        return round;
-    }
-
-    /// Nobody waits for it. Whoever is asked next should know.
-    private void tellAll(Proposal proposal) {
-        ask(encode(proposal), true, replicas.writes()).end();
     }
 
     private byte[] encode(Proposal proposal) {
@@ -177,14 +144,14 @@ public final class PaxosRequest {
 
     private PaxosRound ask(byte[] question, boolean isVote, int count) {
         PaxosRound round =
-                new PaxosRound(parts.calls(), parts.server(), question, required, isVote, wakeup);
+                new PaxosRound(parts.calls(), parts.server(), question, required, isVote, steps);
         round.begin(replicas, level, count, Math.max(nanosLeft(), BACK_OFF_NANOS_MIN));
         return round;
     }
 
-    private Step prepare() {
+    private void prepare() {
         SpreadRows reading =
-                wanted == null ? null : new SpreadRows(parts.calls(), wanted, level, wakeup);
+                change == null ? null : new SpreadRows(parts.calls(), change.rows(), level, steps);
         ReadRound reader = reading == null ? null : reading.unasked();
         byte[] question =
                 PaxosQuestion.encode(
@@ -193,7 +160,13 @@ public final class PaxosRequest {
                         partition,
                         proposer.ballot(),
                         reader == null ? null : reader.question());
-        PaxosRound round = await(ask(question, false, required));
+        PaxosRound round = ask(question, false, required);
+        steps.when(round::isOver, () -> promised(round, reading, reader));
+    }
+
+    private void promised(
+            PaxosRound round, @Nullable SpreadRows reading, @Nullable ReadRound reader) {
+        granted = round.granted();
         round.end();
         List<Promise> promises = round.answers();
         Step next = proposer.promised(promises);
@@ -206,16 +179,60 @@ public final class PaxosRequest {
             reading.begin(reader);
             rows = reading;
         }
-        return next;
+        take(next);
     }
 
-    private Step propose() {
-        PaxosRound round = await(ask(encode(proposer.proposal()), true, required));
-        // Refused by all it is surely not applied.
-        long patience = parts.nanoTime().getAsLong() + VOTES_NANOS;
-        while (!round.isComplete() && patience > parts.nanoTime().getAsLong()) {
-            wakeup.pause(parts.timer(), patience - parts.nanoTime().getAsLong());
+    private void decide() {
+        MutationBatch batch;
+        try {
+            batch = change().write().decide(this, steps.mayTakeTime());
+        } catch (BlockNotCachedException e) {
+            if (steps.mayTakeTime()) {
+                throw e;
+            }
+            steps.leaveLoop(parts.threads(), this::decide);
+            return;
+        } catch (CqlException e) {
+            throw failed(e);
         }
+        if (batch == null || batch.count() == 0) {
+            take(proposer.leave());
+        } else if (batch.count() == 1) {
+            take(proposer.change(batch.mutation(0).toArray()));
+        } else {
+            throw new IllegalArgumentException(
+                    "%d partitions are to be changed at once".formatted(batch.count()));
+        }
+    }
+
+    /// Nobody waits for the votes on the end of the ballot. Whoever is asked next should know.
+    private void leave() {
+        Proposal ending = proposer.ending();
+        if (ending != null) {
+            ask(encode(ending), true, replicas.writes()).end();
+        }
+        if (change != null) {
+            change.write().ended(false);
+        }
+    }
+
+    private void propose() {
+        PaxosRound round = ask(encode(proposer.proposal()), true, required);
+        steps.when(round::isOver, () -> awaitSlowVotes(round));
+    }
+
+    /// Refused by all a change is surely not applied.
+    private void awaitSlowVotes(PaxosRound round) {
+        granted = round.granted();
+        if (round.isComplete()) {
+            voted(round);
+            return;
+        }
+        BooleanSupplier isLate = steps.alarm(parts.timer(), VOTES_NANOS);
+        steps.when(() -> round.isComplete() || isLate.getAsBoolean(), () -> voted(round));
+    }
+
+    private void voted(PaxosRound round) {
         round.end();
         List<Promise> votes = round.answers();
         Ballot latest = Ballot.NONE;
@@ -225,50 +242,55 @@ public final class PaxosRequest {
             Ballot heardOf = vote.state().latest();
             latest = heardOf.isAfter(latest) ? heardOf : latest;
         }
-        return proposer.voted(accepted, votes.size() - accepted, round.asked(), latest);
+        take(proposer.voted(accepted, votes.size() - accepted, round.asked(), latest));
     }
 
     /// Others go first, if there are some; who comes back at the same time meets them again.
     private void backOff() {
         contentions++;
         long most = BACK_OFF_NANOS_MIN << Math.min(contentions, DOUBLINGS_MAX);
-        long end = parts.nanoTime().getAsLong() + parts.random().nextLong(most);
-        if (end >= endNanos) {
+        long nanos = parts.random().nextLong(most);
+        if (nanos >= nanosLeft()) {
             throw failed(timeout());
         }
-        while (end > parts.nanoTime().getAsLong()) {
-            wakeup.pause(parts.timer(), end - parts.nanoTime().getAsLong());
-        }
+        steps.when(steps.alarm(parts.timer(), nanos), () -> take(proposer.begin()));
     }
 
-    /// What the client is told of a failure between [#begin] and a decision, of a read as a rule: that nobody knows whether
+    /// What the client is told of a failure before a decision, of a read as a rule: that nobody knows whether
     /// the write is applied, if it was proposed before.
-    public CqlException failed(CqlException why) {
+    private CqlException failed(CqlException why) {
         return proposer.isDoubtful() ? unknown() : why;
     }
 
     /// Writes what somebody else has left half done. If it fails, that says nothing of the own change.
     private void finish() {
-        try {
-            write(level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM);
-        } catch (CqlException.Request e) {
-            throw failed(timeout());
-        }
+        write(
+                level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM,
+                failure -> {
+                    if (failure != null) {
+                        throw failure instanceof CqlException.Request ? failed(timeout()) : failure;
+                    }
+                    take(proposer.committed());
+                });
     }
 
-    /// Writes what was decided.
-    ///
-    /// @throws CqlException if too few replicas have it in time. It is decided all the same: so the failure is one of a
-    ///     simple write
-    public void commit(ConsistencyLevel consistency) {
-        try {
-            write(consistency);
-        } catch (CqlException.Request e) {
-            throw e.ofWriteType(WriteType.SIMPLE.name());
-        }
+    /// Writes what was decided. If too few replicas have it in time it is decided all the same: so the failure is one of a
+    /// simple write.
+    private void commit() {
+        write(
+                change().commit(),
+                failure -> {
+                    if (failure != null) {
+                        throw failure instanceof CqlException.Request e
+                                ? e.ofWriteType(WriteType.SIMPLE.name())
+                                : failure;
+                    }
+                    change().write().ended(true);
+                });
     }
 
-    private void write(ConsistencyLevel consistency) {
+    /// @param then the next step; gets why too few replicas have it, or null
+    private void write(ConsistencyLevel consistency, Consumer<@Nullable CqlException> then) {
         Proposal proposal = proposer.proposal();
         ByteWriter payload = WritePayload.begin(true);
         byte[] change = proposal.change();
@@ -277,6 +299,7 @@ public final class PaxosRequest {
                 new PaxosRows().commit(table.id(), partition, keptSeconds, proposal.ballot());
         WritePayload.add(payload, PaxosRows.table(), note.array(), 0, note.length());
         Written written = new Written();
+        steps.when(written::isOver, () -> then.accept(written.failure));
         WriteRound round;
         try {
             round =
@@ -291,13 +314,12 @@ public final class PaxosRequest {
                             parts.calls().timeouts().write().toNanos(),
                             written);
         } catch (CqlException.Unavailable e) { // a moment ago they were there, and it is decided
-            throw parts.calls()
-                    .failures()
-                    .writeTimeout(consistency, WriteType.CAS, e.alive(), e.required());
+            FailureAnswers failures = parts.calls().failures();
+            written.failed(
+                    failures.writeTimeout(consistency, WriteType.CAS, e.alive(), e.required()));
+            return;
         }
         round.begin();
-        wakeup.await(written::isOver);
-        written.check();
     }
 
     private final class Written implements WriteRound.Listener {
@@ -307,7 +329,7 @@ public final class PaxosRequest {
         @Override
         public void written() {
             isOver = true;
-            wakeup.wake();
+            steps.wake();
         }
 
         @Override
@@ -319,18 +341,11 @@ public final class PaxosRequest {
         boolean isOver() {
             return isOver;
         }
-
-        void check() {
-            CqlException why = failure;
-            if (why != null) {
-                throw why;
-            }
-        }
     }
 
     private CqlException timeout() {
         FailureAnswers failures = parts.calls().failures();
-        return wanted == null
+        return change == null
                 ? failures.readTimeout(level, 0, required) // nothing was read yet
                 : failures.contention(
                         level, Math.min(granted, required - 1), required, contentions);

@@ -5,6 +5,7 @@ import io.helenus.engine.messaging.Timer;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
@@ -12,13 +13,15 @@ import java.util.random.RandomGenerator;
 ///
 /// @param server answers for this node
 /// @param random for any thread
+/// @param threads go on with requests that have to wait for more than an event loop may
 record PaxosRequests(
         ReplicaCalls calls,
         PaxosServer server,
         Ballots ballots,
         LongSupplier nanoTime,
         Timer timer,
-        RandomGenerator random) {
+        RandomGenerator random,
+        Executor threads) {
     /// Has a quorum have all that was decided on the partitions of a command, so that a read of a quorum sees it. A
     /// scan sees what a quorum has, as in Cassandra.
     ///
@@ -36,7 +39,7 @@ record PaxosRequests(
                             ? command.key().array()
                             : command.prefix(i).array();
             byte[] partition = Arrays.copyOf(key, RowKeys.partitionLength(key, 0));
-            var _ = new PaxosRequest(this, command.table(), partition, level, null).begin();
+            new PaxosRequest(this, command.table(), partition, level, null, null).begin();
         }
     }
 }

@@ -16,8 +16,7 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /// One question about a ballot to as many replicas as have to say yes, the nearest first: to the others only if one of these
-/// is late or says nothing, or if a vote may still be won. The thread of the request begins it and waits; answers come on any
-/// thread.
+/// is late or says nothing, or if a vote may still be won. One thread begins and ends it; answers come on any.
 final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswers.Question {
     /// A vote is forced to a disk first.
     private static final long LATE_NANOS = 20_000_000;
@@ -27,7 +26,7 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
     private final byte[] question;
     private final int required;
     private final boolean isVote;
-    private final Wakeup wakeup;
+    private final Waiting waiting;
     private final ByteBuffer payload;
     private long endNanos; // set before anybody is asked
     private LateAnswers.@Nullable Watch watch; // of the thread that begins it
@@ -50,14 +49,14 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
             byte[] question,
             int required,
             boolean isVote,
-            Wakeup wakeup) {
+            Waiting waiting) {
         this.calls = calls;
         this.here = here;
         this.question = question;
         this.required = required;
         this.isVote = isVote;
         payload = ByteBuffer.wrap(question);
-        this.wakeup = wakeup;
+        this.waiting = waiting;
     }
 
     /// Asks those that are up. Others first: they need longer.
@@ -162,7 +161,7 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
             isNews = isNews();
         }
         if (isNews) {
-            wakeup.wake();
+            waiting.wake();
         }
     }
 
@@ -185,11 +184,11 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
             isNews = isNews();
         }
         if (isNews) {
-            wakeup.wake();
+            waiting.wake();
         }
     }
 
-    /// Whether there is something to wake the request's thread for, which costs more than an answer.
+    /// Whether there is something to wake the request for, which costs more than an answer.
     private boolean isNews() {
         boolean isNews = !isToldOver && isOver() || !isToldComplete && isComplete();
         isToldOver |= isOver();

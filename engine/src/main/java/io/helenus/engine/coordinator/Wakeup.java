@@ -1,6 +1,5 @@
 package io.helenus.engine.coordinator;
 
-import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
@@ -24,11 +23,5 @@ final class Wakeup implements Waiting {
     @Override
     public void wake() {
         LockSupport.unpark(waiting);
-    }
-
-    /// Waits for about so long, or less.
-    void pause(Timer timer, long nanos) {
-        timer.after(nanos, this::wake);
-        LockSupport.park(this);
     }
 }

@@ -24,6 +24,7 @@
 /// | `LateAnswers`       | tells requests that replicas are late                                          |
 /// | `RowRepair`         | what a replica lacks of that                                                   |
 /// | `PaxosRequest`      | a conditional write, or a read at a serial level, decided among replicas       |
+/// | `Steps`             | takes the steps of that, on an event loop or on a thread that waits            |
 /// | `PaxosServer`       | this node's voice in that                                                      |
 /// | `PromiseLimit`      | what it may have promised and lost by a crash                                  |
 /// | `LoggedBatches`     | writes a logged batch of several partitions, which others keep until it is done |
@@ -66,8 +67,9 @@
 ///
 /// # Conditional writes to several replicas
 ///
-/// The request waits, on its virtual thread, for two rounds of Paxos, of which the first one brings the rows, then for the
-/// write; what is said in them, and why it is safe, says [io.helenus.engine.coordinator.paxos]. Both ask no more replicas than
+/// There are two rounds of Paxos, of which the first one brings the rows, then the write. The request goes on after each on the
+/// event loop where it has arrived, and moves to a virtual thread only if it has to read more than came with the promises.
+/// What is said in the rounds, and why it is safe, says [io.helenus.engine.coordinator.paxos]. Both ask no more replicas than
 /// have to agree, as long as these answer within 20 ms ([io.helenus.engine.coordinator.PaxosRound]). Votes are forced with the
 /// commit log, in the groups in which it forces anyway, before they are answered; promises are not, as a limit is that
 /// covers all of a second ([io.helenus.engine.coordinator.PromiseLimit]). The write goes to all replicas together with

@@ -3,6 +3,7 @@ package io.helenus.engine.query;
 import io.helenus.engine.error.CqlException;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /// The front door of the query layer, for the native protocol and for embedding. Any thread may
@@ -31,6 +32,12 @@ public interface RequestHandler {
         void done(byte[] body, List<String> warnings);
 
         void failed(CqlException error);
+
+        /// The event loop on which the request has arrived, for what is to be done between the answers of other nodes. Null
+        /// if there is none: the request then needs a thread that may wait.
+        default @Nullable Executor loop() {
+            return null;
+        }
     }
 
     /// A statement ready to execute: immutable, shared by all connections.

@@ -86,6 +86,12 @@ final class Worker implements AutoCloseable {
                 : Math.floorDiv(micros, MICROS_PER_SECOND);
     }
 
+    /// Lets go of what a batch has referred to.
+    void endWrite() {
+        collector.release();
+        workspace.stored = null;
+    }
+
     /// What its buffers hold on to, roughly; requests grow them.
     long bytes() {
         return (long) mutationBytes.array().length

@@ -10,6 +10,7 @@ import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -385,6 +386,11 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
     @Override
     public void failed(CqlException error) {
         finish(NOTHING, 0, List.of(), error);
+    }
+
+    @Override
+    public Executor loop() {
+        return this::post;
     }
 
     /// Any thread: there is nobody to answer any more.

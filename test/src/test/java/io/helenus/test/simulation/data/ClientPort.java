@@ -142,6 +142,11 @@ final class ClientPort {
             end(() -> reply.failed(error));
         }
 
+        @Override
+        public Executor loop() {
+            return step -> process.later(0, step);
+        }
+
         /// The client hears of it if the process lives long enough to say it.
         private void end(Runnable told) {
             process.later(

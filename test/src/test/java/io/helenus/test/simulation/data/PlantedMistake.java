@@ -137,7 +137,7 @@ record PlantedMistake(
                         "if (!answer.isGranted() || question.proposal() == null) {"),
                 new PlantedMistake(
                         "a conditional write is not later than what it has read",
-                        "query/Writing.java",
+                        "query/BatchRun.java",
                         ": Math.max(Math.max(clock.next(), least), latest + 1);",
                         ": clock.next();"),
                 new PlantedMistake(

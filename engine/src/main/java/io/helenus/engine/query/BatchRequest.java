@@ -1,0 +1,65 @@
+package io.helenus.engine.query;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.RequestHandler.BatchKind;
+import io.helenus.engine.query.RequestHandler.Completion;
+import io.helenus.engine.query.Writing.Part;
+import io.helenus.engine.schema.Schema;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes that are asked for together, with all that is needed to do them.
+///
+/// @param kind null for a statement that is no batch
+record BatchRequest(
+        Schema schema,
+        @Nullable BatchKind kind,
+        Request request,
+        List<Part> parts,
+        Completion later) {
+    private static final Logger LOG = LoggerFactory.getLogger(BatchRequest.class);
+
+    boolean isConditional() {
+        for (Part part : parts) {
+            if (part.isConditional()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Whether several nodes have to decide on it.
+    boolean isSpreadDecision() {
+        return isConditional() && !parts.getFirst().write().table().replicas().areHereOnly();
+    }
+
+    /// Tells the client, where nobody else would.
+    void failed(RuntimeException why) {
+        if (why instanceof CqlException known) {
+            later.failed(known);
+            return;
+        }
+        LOG.error("A write of {} failed", request.client.remoteAddress(), why);
+        later.failed(new CqlException(ErrorCode.SERVER_ERROR, String.valueOf(why)));
+    }
+
+    BatchRequest detach() {
+        List<Part> copies = new ArrayList<>(parts.size());
+        BoundValues given = parts.getFirst().given();
+        BoundValues copy = given.detach();
+        for (Part part : parts) {
+            if (part.given() != given) { // all parts of a batch that is one statement have the same
+                given = part.given();
+                copy = given.detach();
+            }
+            copies.add(new Part(part.write(), part.bound(), copy));
+        }
+        Request detached = request.detach();
+        request.warnings().forEach(detached::warn);
+        return new BatchRequest(schema, kind, detached, copies, later);
+    }
+}

@@ -1,0 +1,275 @@
+package io.helenus.engine.query;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.coordinator.MutationBatch;
+import io.helenus.engine.coordinator.PartitionQueues.Turn;
+import io.helenus.engine.coordinator.RowAccess;
+import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.WriteEnd;
+import io.helenus.engine.coordinator.WriteType;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.metrics.Counts;
+import io.helenus.engine.query.RequestHandler.BatchKind;
+import io.helenus.engine.query.RequestHandler.Completion;
+import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.query.Writing.Part;
+import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.select.Applied;
+import io.helenus.engine.query.term.Slice;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// The writes of one batch. All have one timestamp, unless a statement says otherwise. One thread at a time.
+final class BatchRun {
+    /// What the batches of a node share.
+    record Shared(
+            Coordinator coordinator,
+            LongSupplier wallMicros,
+            WriteClock clock,
+            RequestMeter meter) {}
+
+    private final Coordinator coordinator;
+    private final WriteClock clock;
+    private final RequestMeter meter;
+    private final Worker worker;
+    private final BatchRequest batch;
+    private final Request request;
+    private final boolean isConditional;
+    private final long begunMicros; // before it had to wait for others
+    private final long micros;
+    private final long now;
+    private long timestamp;
+
+    BatchRun(Shared shared, Worker worker, BatchRequest batch) {
+        coordinator = shared.coordinator();
+        clock = shared.clock();
+        meter = shared.meter();
+        this.worker = worker;
+        this.batch = batch;
+        request = batch.request();
+        isConditional = batch.isConditional();
+        begunMicros = request.begunMicros;
+        timestamp =
+                request.defaultTimestamp != Request.NO_TIMESTAMP
+                        ? request.defaultTimestamp
+                        : clock.next();
+        micros = shared.wallMicros().getAsLong();
+        now = worker.startEvaluation(request, new BoundValues(), micros);
+        worker.collector.start(batch.schema().epoch());
+    }
+
+    /// The conditions, with their values.
+    Decision decision() {
+        Statement.Write first = batch.parts().getFirst().write();
+        first.table().replicas().requireConditional(request.serialConsistency, request.consistency);
+        Decision decision =
+                new Decision(worker, first, request.serialConsistency, batch.kind() != null);
+        for (Part part : batch.parts()) {
+            BoundValues values = worker.inOrder(part.bound(), part.given());
+            worker.workspace.evaluation.start(values, micros, now);
+            decision.add(part.write());
+        }
+        return decision;
+    }
+
+    /// @param given see [Decision#decide]
+    /// @param least timestamp of what is written
+    /// @return whether the conditions hold; if not, `body` has the answer
+    boolean decide(
+            Decision decision,
+            @Nullable RowAccess given,
+            long least,
+            boolean mayWait,
+            ByteWriter body) {
+        Long latest = decision.decide(given, mayWait, request.protocolVersion, body);
+        if (latest == null) {
+            return false;
+        }
+        // An applied write is seen, whatever is there.
+        timestamp =
+                latest == Long.MAX_VALUE
+                        ? latest
+                        : Math.max(Math.max(clock.next(), least), latest + 1);
+        return true;
+    }
+
+    void addAll() {
+        for (Part part : batch.parts()) {
+            BoundValues values = worker.inOrder(part.bound(), part.given());
+            if (part.bound().statement() instanceof Statement.Batch whole) {
+                useTimestamp(values, whole);
+            }
+            add(part.write(), values);
+        }
+    }
+
+    private void useTimestamp(BoundValues values, Statement.Batch whole) {
+        if (whole.timestamp() == null) {
+            return;
+        }
+        worker.workspace.evaluation.start(values, micros, now);
+        Slice slice = worker.workspace.slice;
+        whole.timestamp().evaluate(worker.workspace.evaluation, slice);
+        if (slice.isUnset()) {
+            return;
+        }
+        if (slice.length() != Long.BYTES) {
+            throw CqlException.invalid("Invalid null value of timestamp");
+        }
+        timestamp = ByteWriter.getLong(slice.array(), slice.offset());
+        ModificationPlan.checkTimestamp(timestamp);
+    }
+
+    private void add(Statement.Write write, BoundValues values) {
+        ConsistencyLevel level = isConditional ? request.serialConsistency : request.consistency;
+        worker.workspace.stored =
+                write.plan().readsFirst()
+                        ? new StoredValueReader(worker, write.table(), level, now)
+                        : null;
+        if (batch.kind() == null) {
+            Writing.requireReplicas(write, request);
+        } else {
+            write.table().replicas().requireBatch(request.consistency);
+        }
+        worker.workspace.evaluation.start(values, micros, now);
+        MutationCollector target = worker.collector.into(write.table());
+        if (isConditional) {
+            write.plan().executeDecided(worker.workspace, timestamp, now, worker.times, target);
+        } else {
+            write.plan().execute(worker.workspace, timestamp, now, worker.times, target);
+        }
+    }
+
+    /// Whether a batch is too large is known when it is bound: nothing has been written then.
+    private WriteType checked() {
+        BatchKind kind = batch.kind();
+        if (kind != null) {
+            worker.batches.begin();
+            for (Part part : batch.parts()) {
+                worker.batches.writes(part.write().plan().table());
+            }
+            worker.batches.check(kind, worker.collector, request);
+        }
+        if (isConditional) {
+            return WriteType.CAS;
+        }
+        if (counts()) {
+            return WriteType.COUNTER;
+        }
+        if (worker.collector.mutations() <= 1) {
+            return WriteType.SIMPLE;
+        }
+        return kind == BatchKind.LOGGED ? WriteType.BATCH : WriteType.UNLOGGED_BATCH;
+    }
+
+    /// Whether it is on tables of counters: then all of it is.
+    private boolean counts() {
+        return !batch.parts().isEmpty()
+                && batch.parts().getFirst().write().plan().table().isCounter();
+    }
+
+    Outcome write(ByteWriter body, @Nullable Turn turn) {
+        WriteType type = checked();
+        MutationBatch mutations = worker.collector.finish();
+        byte[] answer = answer();
+        if (mutations.count() > 0) {
+            IntConsumer counter = counter(end());
+            worker.collector.tellSampler(meter);
+            WriteEnd waiting =
+                    new BatchWaiting(batch.later(), request, type, turn, answer, counter);
+            if (!write(mutations, waiting)) {
+                return Outcome.LATER;
+            }
+            counter.accept(worker.slot);
+        }
+        body.writeBytes(answer);
+        return Outcome.DONE;
+    }
+
+    /// @return whether it is done
+    private boolean write(MutationBatch mutations, WriteEnd end) {
+        if (isConditional) {
+            return coordinator.writeDecided(mutations, end);
+        }
+        return counts()
+                ? coordinator.add(worker.reads, mutations, end)
+                : coordinator.write(mutations, end);
+    }
+
+    private RequestMeter.BatchEnd end() {
+        return meter.batch(worker.collector.tables(), batch.parts(), request.client, micros);
+    }
+
+    /// Counts the write when it has ended, by the slot of the thread.
+    private IntConsumer counter(RequestMeter.BatchEnd end) {
+        if (!isConditional) {
+            return end::count;
+        }
+        ServedTable table = batch.parts().getFirst().write().table();
+        long begun = begunMicros;
+        RequestMeter counts = meter; // a waiting write holds on to nothing else of this
+        return slot -> {
+            end.count(slot);
+            counts.conditional(slot, table, begun);
+        };
+    }
+
+    /// The change of a conditional write that is yet to be decided among replicas. Good until the next run.
+    MutationBatch change() {
+        addAll();
+        WriteType _ = checked();
+        return worker.collector.finish();
+    }
+
+    /// That has been written.
+    void countChange() {
+        worker.collector.tellSampler(meter);
+        counter(end()).accept(worker.slot);
+    }
+
+    void countConditional(int slot) {
+        meter.conditional(slot, batch.parts().getFirst().write().table(), begunMicros);
+    }
+
+    /// What the client is told when all is written. Not to be changed.
+    byte[] answer() {
+        for (Part part : batch.parts()) {
+            Applied applied = part.write().applied();
+            if (applied != null) {
+                return applied.answer(request.protocolVersion);
+            }
+        }
+        return Writing.VOID;
+    }
+
+    private static final class BatchWaiting extends WaitingWrite {
+        private final byte[] answer;
+        private final IntConsumer meter;
+
+        /// @param meter counts it in the given slot
+        BatchWaiting(
+                Completion later,
+                Request request,
+                WriteType type,
+                @Nullable Turn turn,
+                byte[] answer,
+                IntConsumer meter) {
+            super(later, request, type, turn);
+            this.answer = answer;
+            this.meter = meter;
+        }
+
+        @Override
+        byte[] answer() {
+            return answer.clone();
+        }
+
+        @Override
+        void measure() {
+            meter.accept(Counts.SHARED_SLOT);
+        }
+    }
+}

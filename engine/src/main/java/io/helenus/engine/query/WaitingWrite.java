@@ -1,0 +1,51 @@
+package io.helenus.engine.query;
+
+import io.helenus.engine.coordinator.PartitionQueues.Turn;
+import io.helenus.engine.coordinator.WriteEnd;
+import io.helenus.engine.coordinator.WriteType;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.RequestHandler.Completion;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Tells the client when a write that could not be finished at once is done.
+abstract class WaitingWrite extends WriteEnd {
+    private final Completion later;
+    private final List<String> warnings;
+    private final @Nullable Turn turn;
+
+    /// @param turn that ends with the write
+    WaitingWrite(Completion later, Request request, WriteType type, @Nullable Turn turn) {
+        super(request.consistency, type);
+        this.later = later;
+        this.turn = turn;
+        warnings = request.warnings();
+    }
+
+    /// Counts the write.
+    abstract void measure();
+
+    /// What the client is told when it is done.
+    byte[] answer() {
+        return Writing.VOID.clone();
+    }
+
+    @Override
+    protected void written() {
+        endTurn();
+        measure();
+        later.done(answer(), warnings);
+    }
+
+    @Override
+    protected void notWritten(CqlException failure) {
+        endTurn();
+        later.failed(failure);
+    }
+
+    private void endTurn() {
+        if (turn != null) {
+            turn.end();
+        }
+    }
+}
