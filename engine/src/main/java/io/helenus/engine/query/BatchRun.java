@@ -31,6 +31,7 @@ final class BatchRun {
             WriteClock clock,
             RequestMeter meter) {}
 
+    private final Shared shared;
     private final Coordinator coordinator;
     private final WriteClock clock;
     private final RequestMeter meter;
@@ -42,8 +43,10 @@ final class BatchRun {
     private final long micros;
     private final long now;
     private long timestamp;
+    private byte @Nullable [] decided; // the partition, if there are conditions
 
     BatchRun(Shared shared, Worker worker, BatchRequest batch) {
+        this.shared = shared;
         coordinator = shared.coordinator();
         clock = shared.clock();
         meter = shared.meter();
@@ -61,17 +64,26 @@ final class BatchRun {
         worker.collector.start(batch.schema().epoch());
     }
 
+    /// The same once more, now: others have come in between.
+    BatchRun anew() {
+        BatchRun next = new BatchRun(shared, worker, batch);
+        next.decided = decided;
+        return next;
+    }
+
     /// The conditions, with their values.
     Decision decision() {
         Statement.Write first = batch.parts().getFirst().write();
         first.table().replicas().requireConditional(request.serialConsistency, request.consistency);
         Decision decision =
-                new Decision(worker, first, request.serialConsistency, batch.kind() != null);
+                new Decision(
+                        worker, first, request.serialConsistency, batch.kind() != null, decided);
         for (Part part : batch.parts()) {
             BoundValues values = worker.inOrder(part.bound(), part.given());
             worker.workspace.evaluation.start(values, micros, now);
             decision.add(part.write());
         }
+        decided = decision.partition();
         return decision;
     }
 
@@ -136,8 +148,10 @@ final class BatchRun {
         }
         worker.workspace.evaluation.start(values, micros, now);
         MutationCollector target = worker.collector.into(write.table());
-        if (isConditional) {
-            write.plan().executeDecided(worker.workspace, timestamp, now, worker.times, target);
+        if (decided != null) {
+            write.plan()
+                    .executeDecided(
+                            worker.workspace, decided, timestamp, now, worker.times, target);
         } else {
             write.plan().execute(worker.workspace, timestamp, now, worker.times, target);
         }

@@ -57,6 +57,7 @@ final class Decision {
     private final TableSchema table;
     private final ConsistencyLevel serial;
     private final boolean isBatch;
+    private final byte @Nullable [] earlier;
     private final ReadCommand command = new ReadCommand();
     private final List<Bound> conditions = new ArrayList<>();
 
@@ -70,7 +71,14 @@ final class Decision {
 
     /// @param first statement
     /// @param serial level at which it is decided
-    Decision(Worker worker, Statement.Write first, ConsistencyLevel serial, boolean isBatch) {
+    /// @param earlier the [#partition] of an earlier attempt, which stays whatever functions in the key say now; null for none
+    Decision(
+            Worker worker,
+            Statement.Write first,
+            ConsistencyLevel serial,
+            boolean isBatch,
+            byte @Nullable [] earlier) {
+        this.earlier = earlier;
         this.worker = worker;
         this.serial = serial;
         this.isBatch = isBatch;
@@ -88,7 +96,7 @@ final class Decision {
             throw CqlException.invalid(
                     "Batch with conditions cannot span multiple partitions (you cannot use IN on the partition key)");
         }
-        byte[] prefix = plan.partitionPrefix(worker.workspace);
+        byte[] prefix = earlier != null ? earlier : plan.partitionPrefix(worker.workspace);
         if (partition != null && !Arrays.equals(partition, prefix)) {
             throw CqlException.invalid("Batch with conditions cannot span multiple partitions");
         }

@@ -57,8 +57,8 @@ final class SpreadDecision implements ConditionalWrite {
     public @Nullable MutationBatch decide(PaxosRequest paxos, boolean mayWait) {
         Decision decision = unused;
         unused = null;
-        if (decision == null) { // all of it begins anew, at a later time
-            run = new BatchRun(shared, worker, batch);
+        if (decision == null) {
+            run = run.anew();
             decision = run.decision();
         }
         body.clear();

@@ -206,9 +206,11 @@ public final class ModificationPlan {
     /// the latest then, whatever USING TIMESTAMP says, and a deletion of a partition or a range takes nothing of
     /// what is written with it.
     ///
+    /// @param partition what [#partitionPrefix] has said: with `uuid()` in the key it would say something else now
     /// @param timestamp microseconds
     public void executeDecided(
             Workspace workspace,
+            byte[] partition,
             long timestamp,
             long nowSeconds,
             WriteTimes times,
@@ -216,7 +218,10 @@ public final class ModificationPlan {
         boolean isRange =
                 extent == Extent.PARTITION || extent == Extent.RANGES && !clustering.isRows();
         times.set(isRange ? timestamp - 1 : timestamp, ttl(workspace), nowSeconds);
-        write(workspace, times, target);
+        int keyAt = RowKeys.PARTITION_KEY_OFFSET;
+        ByteWriter key = workspace.partitionKey.clear();
+        key.writeBytes(partition, keyAt, partition.length - keyAt);
+        writePartition(workspace, times, key.array(), key.length(), target);
     }
 
     private void write(Workspace workspace, WriteTimes times, MutationTarget target) {
