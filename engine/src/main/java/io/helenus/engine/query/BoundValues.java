@@ -68,13 +68,13 @@ public final class BoundValues {
         return -1;
     }
 
-    /// Whether the values have so many bytes together.
-    boolean hasBytes(int bytes) {
-        int left = bytes;
-        for (int i = 0; i < count && left > 0; i++) {
-            left -= Math.max(0, lengths[i]);
+    /// Of all values together. Their array may be much larger: a pool's, which many buffers share.
+    public int bytes() {
+        int bytes = 0;
+        for (int i = 0; i < count; i++) {
+            bytes += Math.max(0, lengths[i]);
         }
-        return left <= 0;
+        return bytes;
     }
 
     public int count() {
@@ -115,11 +115,7 @@ public final class BoundValues {
     /// A copy with bytes of its own, for work that outlives the request's buffer.
     public BoundValues detach() {
         BoundValues copy = new BoundValues();
-        int total = 0;
-        for (int i = 0; i < count; i++) {
-            total += Math.max(0, lengths[i]);
-        }
-        copy.array = new byte[total];
+        copy.array = new byte[bytes()];
         copy.offsets = new int[Math.max(1, count)];
         copy.lengths = Arrays.copyOf(lengths, Math.max(1, count));
         copy.count = count;

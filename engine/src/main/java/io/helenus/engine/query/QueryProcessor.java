@@ -367,7 +367,7 @@ public final class QueryProcessor implements RequestHandler {
         long begun = asked == null ? wallMicros.getAsLong() : request.begunMicros;
         if (!ioAllowed
                 && (!plan.mayRunOnLoop()
-                        || !plan.simpleRow() && values.hasBytes(LOOP_VALUE_BYTES_MAX + 1))) {
+                        || !plan.simpleRow() && values.bytes() > LOOP_VALUE_BYTES_MAX)) {
             request.begunMicros = begun;
             return Outcome.NEEDS_IO;
         }

@@ -48,9 +48,13 @@ final class LocalClient {
 
     /// Rows of integers.
     List<int[]> select(RequestHandler.Prepared statement, int... values) {
+        return select(statement, bound(values));
+    }
+
+    List<int[]> select(RequestHandler.Prepared statement, BoundValues values) {
         Request filled = fresh();
         filled.skipMetadata = true;
-        filled.values = bound(values);
+        filled.values = values;
         Waiting waiting = new Waiting();
         RequestHandler.Outcome outcome =
                 handler.execute(statement, filled, body.clear(), true, waiting);

@@ -68,7 +68,7 @@ public final class Evaluation {
 
     /// What it holds on to: the last request's values, and the arena.
     public long bytes() {
-        return (long) values.array().length + arena.array().length;
+        return (long) values.bytes() + arena.array().length;
     }
 
     /// Room for computed values, which are good until the next request. Its array changes when it
