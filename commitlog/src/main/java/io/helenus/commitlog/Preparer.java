@@ -26,7 +26,10 @@ final class Preparer implements LogAgent {
     private static final int FILL_AHEAD_BYTES = 8 << 20;
     private static final int TOUCH_AHEAD_BYTES = 1 << 20;
     private static final int FIRST_TOUCH_BYTES = 64 << 10;
-    private static final int ZEROS_BYTES = 64 << 10;
+
+    /// Linux may keep what one call writes as one page, and a force writes all of each page that a mapping has changed.
+    private static final int ZEROS_BYTES = 16 << 10;
+
     private static final long RETRY_NANOS = 1_000_000_000L;
 
     /// Ids of a log that begins in an empty directory start at the seconds since this moment, so that
