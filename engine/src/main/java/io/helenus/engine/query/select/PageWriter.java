@@ -161,10 +161,7 @@ final class PageWriter {
             return false;
         }
         int start = rows.length();
-        var selectors = plan().selectors();
-        for (int i = 0; i < selectors.size(); i++) {
-            selectors.get(i).write(row, slice, rows);
-        }
+        Selector.writeAll(plan().selectors(), row, slice, rows);
         if (!fits(isPaged() && rowCount > 0)) {
             rows.setLength(start);
             hasMore = true;

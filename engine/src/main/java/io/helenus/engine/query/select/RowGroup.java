@@ -111,9 +111,7 @@ final class RowGroup {
     void close(Slice scratch, ByteWriter out) {
         int mark = evaluation.arena().length();
         Totals totals = new Totals(evaluation, states);
-        for (int i = 0; i < selectors.size(); i++) {
-            selectors.get(i).write(totals, scratch, out);
-        }
+        Selector.writeAll(selectors, totals, scratch, out);
         for (Aggregate.State state : states) {
             state.reset();
         }

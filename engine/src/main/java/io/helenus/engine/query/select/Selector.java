@@ -62,6 +62,29 @@ public abstract class Selector {
         return new Aggregated(column.type(), aggregates.size() - 1);
     }
 
+    /// Writes a row of a result. Stored columns may be as large as they are; beyond the limit of computed values, all
+    /// others may add as much once more.
+    static void writeAll(List<Selector> items, RowValues row, Slice scratch, ByteWriter out) {
+        int start = out.length();
+        long added = 0;
+        for (int i = 0; i < items.size(); i++) {
+            int at = out.length();
+            items.get(i).write(row, scratch, out);
+            if (out.length() - start > Evaluation.COMPUTED_BYTES_MAX && !isStoredOnce(items, i)) {
+                added += out.length() - at;
+                Evaluation.requireRoom(added);
+            }
+        }
+    }
+
+    /// Whether an item is a column that none before it is.
+    private static boolean isStoredOnce(List<Selector> items, int item) {
+        return items.get(item) instanceof Column column
+                && items.subList(0, item).stream()
+                        .noneMatch(other ->
+                                other instanceof Column same && same.index == column.index);
+    }
+
     /// Writes the value as the protocol's `[bytes]`.
     void write(RowValues row, Slice scratch, ByteWriter out) {
         evaluate(row, scratch);
@@ -179,11 +202,15 @@ public abstract class Selector {
         @Override
         void evaluate(RowValues row, Slice out) {
             Slice[] values = new Slice[arguments.size()];
+            Evaluation evaluation = row.evaluation();
+            int held = 0;
             for (int i = 0; i < values.length; i++) {
                 values[i] = new Slice();
                 arguments.get(i).evaluate(row, values[i]);
+                held += evaluation.hold(values[i]);
             }
-            function.execute(row.evaluation(), values, out);
+            function.execute(evaluation, values, out);
+            evaluation.release(held);
         }
 
         @Override

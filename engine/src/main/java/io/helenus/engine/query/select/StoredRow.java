@@ -31,6 +31,12 @@ final class StoredRow implements RowValues {
     /// Of clustering columns and multi-cell values, made anew for each row.
     private final ByteWriter scratch = new ByteWriter(128);
 
+    /// Where multi-cell values lie in it, by column: each is put together once, however many parts of it are selected.
+    private int[] wholeOffset = {};
+
+    private int[] wholeLength = {}; // -1 for those that do not
+    private boolean hasWholes;
+
     private final ByteWriter fieldNumber = new ByteWriter(Short.BYTES);
 
     private final ByteWriter statics = new ByteWriter(128);
@@ -53,6 +59,9 @@ final class StoredRow implements RowValues {
             int size = fetched.size();
             staticOffset = new int[size];
             staticLength = new int[size];
+            wholeOffset = new int[size];
+            wholeLength = new int[size];
+            hasWholes = true;
             staticTimes = new CellTimes[size];
             Arrays.setAll(staticTimes, _ -> new CellTimes());
         }
@@ -120,6 +129,10 @@ final class StoredRow implements RowValues {
         keyArray = key;
         keyOffset = offset;
         scratch.clear();
+        if (hasWholes) {
+            Arrays.fill(wholeLength, -1);
+            hasWholes = false;
+        }
     }
 
     @Override
@@ -162,15 +175,23 @@ final class StoredRow implements RowValues {
             if (reader.elementCount(slot) == 0) {
                 out.setNull();
             } else {
-                int at = scratch.length();
-                writeElements(column.type(), slot, scratch);
-                out.set(scratch.array(), at, scratch.length() - at);
+                whole(index, column.type(), out);
             }
         } else if (reader.cellLength(slot) < 0) {
             out.setNull();
         } else {
             out.set(reader.cellArray(), reader.cellOffset(slot), reader.cellLength(slot));
         }
+    }
+
+    private void whole(int index, CqlType type, Slice out) {
+        if (wholeLength[index] < 0) {
+            wholeOffset[index] = scratch.length();
+            writeElements(type, columns.slot(index), scratch);
+            wholeLength[index] = scratch.length() - wholeOffset[index];
+            hasWholes = true;
+        }
+        out.set(scratch.array(), wholeOffset[index], wholeLength[index]);
     }
 
     private void clustering(ColumnSchema column, Slice out) {

@@ -25,6 +25,7 @@ final class CompositeTerm extends ValueTerm.Computed {
     @Override
     public void evaluate(Evaluation evaluation, Slice out) {
         byte[] @Nullable [] values = new byte[parts.size()][];
+        int held = 0;
         for (int i = 0; i < values.length; i++) {
             parts.get(i).evaluate(evaluation, out);
             // Of a user type in cells of its own, a field that is not set is null.
@@ -34,9 +35,11 @@ final class CompositeTerm extends ValueTerm.Computed {
             if (out.isNull() && !nullsAllowed) {
                 throw nullInside(type);
             }
+            held += evaluation.hold(out);
             values[i] = out.copy();
         }
         out.set(Values.pack(type, values));
+        evaluation.release(held);
     }
 
     private static CqlException unsetInside(CqlType type, int part) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.term;
 
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.udf.RequestCalls;
 import io.helenus.sstable.model.ByteWriter;
@@ -9,12 +10,16 @@ import org.jspecify.annotations.Nullable;
 /// What terms are evaluated with: the request's values, its time, and room for computed bytes. Reused
 /// from request to request by one thread.
 public final class Evaluation {
+    /// Of what is computed for one row or statement: a short text may ask for more than any heap has.
+    public static final int COMPUTED_BYTES_MAX = 32 << 20;
+
     private final TimeUuids timeUuids;
     private final ByteWriter arena = new ByteWriter(256);
     private final Slice scratch = new Slice();
     private BoundValues values = new BoundValues();
     private long timestampMicros;
     private long nowSeconds;
+    private long heldBytes;
     private RequestCalls functionCalls = new RequestCalls(_ -> {});
     private @Nullable Object owner;
     private @Nullable Object made;
@@ -31,6 +36,7 @@ public final class Evaluation {
         owner = null;
         made = null;
         arena.clear();
+        heldBytes = 0;
         return this;
     }
 
@@ -75,6 +81,30 @@ public final class Evaluation {
     /// grows; slices of the old one stay good.
     public ByteWriter arena() {
         return arena;
+    }
+
+    /// Notes a value that something is about to be computed from.
+    ///
+    /// @return what to [#release] afterwards
+    /// @throws CqlException if that is too much, with all that was computed before
+    public int hold(Slice value) {
+        int bytes = Math.max(0, value.length());
+        heldBytes += bytes;
+        requireRoom(Math.max(heldBytes, arena.length()));
+        return bytes;
+    }
+
+    public void release(int bytes) {
+        heldBytes -= bytes;
+    }
+
+    /// @throws CqlException if so many bytes may not be computed
+    public static void requireRoom(long bytes) {
+        if (bytes > COMPUTED_BYTES_MAX) {
+            throw CqlException.invalid(
+                    "The values that are computed for one row have %d bytes or more, the limit is %d"
+                            .formatted(bytes, COMPUTED_BYTES_MAX));
+        }
     }
 
     /// For a value that is used at once.

@@ -17,14 +17,17 @@ public final class FunctionTerm extends ValueTerm.Computed {
     @Override
     public void evaluate(Evaluation evaluation, Slice out) {
         Slice[] values = new Slice[arguments.size()];
+        int held = 0;
         for (int i = 0; i < values.length; i++) {
             values[i] = new Slice();
             arguments.get(i).evaluate(evaluation, values[i]);
             if (values[i].isUnset()) {
                 throw unsetArgument(function.name());
             }
+            held += evaluation.hold(values[i]);
         }
         function.execute(evaluation, values, out);
+        evaluation.release(held);
     }
 
     public static CqlException unsetArgument(String function) {

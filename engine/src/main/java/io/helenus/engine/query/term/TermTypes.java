@@ -39,6 +39,9 @@ public class TermTypes {
     /// A chain of operators asks the same of its parts for every overload.
     private final IdentityHashMap<Term, Map<CqlType, Fit>> answers = new IdentityHashMap<>();
 
+    /// The same for the types that calls have by themselves; null for those that have none.
+    private final IdentityHashMap<Term, @Nullable CqlType> resultTypes = new IdentityHashMap<>();
+
     /// How well a term fits a type.
     public enum Fit {
         EXACT,
@@ -308,15 +311,24 @@ public class TermTypes {
             }
             case Term.TupleLiteral(List<Term> elements) -> tuple(elements, this::exactType);
             case Term.TypeHint hint -> hinted(hint);
-            case Term.FunctionCall _, Term.Cast _, Term.Arithmetic _, Term.Negation _ -> {
-                try {
-                    yield functions.resolve(term, null, this).returnType();
-                } catch (CqlException e) {
-                    yield null;
-                }
-            }
+            case Term.FunctionCall _, Term.Cast _, Term.Arithmetic _, Term.Negation _ ->
+                    resultType(term);
             case Term.OfRow _ -> null;
         };
+    }
+
+    private @Nullable CqlType resultType(Term call) {
+        if (resultTypes.containsKey(call)) {
+            return resultTypes.get(call);
+        }
+        CqlType type;
+        try {
+            type = functions.resolve(call, null, this).returnType();
+        } catch (CqlException e) {
+            type = null;
+        }
+        resultTypes.put(call, type);
+        return type;
     }
 
     /// The type that a function of any type takes the term for, or null if it has to be told.

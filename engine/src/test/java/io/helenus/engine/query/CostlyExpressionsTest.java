@@ -1,0 +1,126 @@
+package io.helenus.engine.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.helenus.engine.Helenus;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Short statements that could cost all of a node's memory or time. What they allocate stands for both.
+class CostlyExpressionsTest {
+    private static final int ELEMENTS = 2_000;
+    private static final int TERMS = 60;
+    private static final long MIB = 1 << 20;
+
+    @TempDir private static Path directory;
+    private static Helenus node;
+    private static LocalNode client;
+
+    @BeforeAll
+    static void start() throws IOException {
+        node = Helenus.embedded().dataDirectory(directory).start();
+        client = new LocalNode(node);
+        String elements =
+                IntStream.range(0, ELEMENTS)
+                        .mapToObj(i -> "%d: '%s'".formatted(i, element(i)))
+                        .collect(Collectors.joining(", ", "{", "}"));
+        client.run(
+                "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",
+                "CREATE TABLE ks.t (k int PRIMARY KEY, v int, s text, m map<int, text>)",
+                "INSERT INTO ks.t (k, m) VALUES (1, %s)".formatted(elements),
+                "INSERT INTO ks.t (k, s) VALUES (2, '%s')".formatted("x".repeat(2 << 20)),
+                "INSERT INTO ks.t (k, v) VALUES (%d, 7)".formatted(TERMS));
+    }
+
+    @AfterAll
+    static void end() {
+        node.close();
+    }
+
+    private static String element(int key) {
+        return "%04d".formatted(key).repeat(250);
+    }
+
+    private static String times(int count, String term, String between) {
+        return String.join(between, Collections.nCopies(count, term));
+    }
+
+    private static String within(int depth, String before, String term, String after) {
+        return before.repeat(depth) + term + after.repeat(depth);
+    }
+
+    private static List<String> ask(String statement, long bytesMax) {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+        Answer answer = client.query(statement);
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before)
+                .as("bytes allocated")
+                .isLessThan(bytesMax);
+        return answer.lines();
+    }
+
+    @Test
+    void manyElementsOfALargeMapCostTheMapOnce() {
+        String items =
+                IntStream.range(0, 300)
+                        .mapToObj("m[%d]"::formatted)
+                        .collect(Collectors.joining(", "));
+
+        List<String> lines = ask("SELECT %s FROM ks.t WHERE k = 1".formatted(items), 100 * MIB);
+
+        assertThat(lines.getLast())
+                .containsSubsequence(element(0), element(1), element(299))
+                .doesNotContain(element(300));
+    }
+
+    static Stream<String> sixty() {
+        return Stream.of(
+                times(TERMS, "1", " + "),
+                times(TERMS, "1", " * ") + " * 60",
+                within(TERMS - 1, "1 + (", "1", ")"),
+                within(TERMS, "-(", "60", ")"),
+                within(TERMS, "abs(", "(int) 60", ")"),
+                within(TERMS, "collection_max({", "60", "})"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("sixty")
+    void overloadsOfALongChainAreFoundOnceForEachLink(String term) {
+        assertThat(ask("SELECT v FROM ks.t WHERE k = " + term, 100 * MIB).getLast()).contains("7");
+    }
+
+    static Stream<Arguments> tooMuch() {
+        return Stream.of(
+                Arguments.of("a sum of texts", "mask_hash(%s)".formatted(times(25, "s", " + "))),
+                Arguments.of("a list", "collection_count([%s])".formatted(times(500, "s", ", "))),
+                Arguments.of("JSON", "JSON " + times(500, "s", ", ")),
+                Arguments.of("one column", times(500, "s", ", ")),
+                Arguments.of("quotes that double", within(40, "to_json(", "(text) '\"'", ")")));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("tooMuch")
+    void whatIsComputedHasALimit(String name, String items) {
+        List<String> lines = ask("SELECT %s FROM ks.t WHERE k = 2".formatted(items), 500 * MIB);
+
+        assertThat(lines.getFirst())
+                .as(name)
+                .matches(
+                        "! 2200 The values that are computed for one row have \\d+ bytes or more,"
+                                + " the limit is 33554432");
+    }
+}
