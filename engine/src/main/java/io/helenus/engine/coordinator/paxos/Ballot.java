@@ -2,6 +2,7 @@ package io.helenus.engine.coordinator.paxos;
 
 import io.helenus.engine.types.TimeUuid;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.UUID;
 
 /// The number of an attempt to change a partition: microseconds since 1970, so that its writes can have them as their
 /// timestamp, and whose it is. Two attempts with the same time are not in order; a replica takes part in only one of
@@ -36,6 +37,13 @@ public record Ballot(long micros, long owner) {
             return;
         }
         out.writeLong(TimeUuid.mostSignificant(micros * TimeUuid.STEPS)).writeLong(owner);
+    }
+
+    /// Whether [#write] may have written what stands at a place.
+    static boolean isOne(byte[] from, int at) {
+        UUID id = new UUID(ByteWriter.getLong(from, at), ByteWriter.getLong(from, at + Long.BYTES));
+        return id.version() == 1 && id.variant() == 2
+                || id.getMostSignificantBits() == 0 && id.getLeastSignificantBits() == 0;
     }
 
     /// @param from has [#BYTES] at this place

@@ -166,13 +166,19 @@ public final class PaxosQuestion {
         return out;
     }
 
+    /// Takes nothing for granted: a ballot far in the future, or a change that nobody has proposed, would be passed on to
+    /// sound replicas, and stay with them.
+    ///
     /// @throws ReplicaFormatException if it is none
     public static Promise decodeAnswer(byte[] bytes) {
         int at = ANSWER_BYTES;
-        boolean hasRows = bytes.length >= at + Integer.BYTES && (bytes[0] & ROWS) != 0;
+        if (bytes.length < at || (bytes[0] & ~(GRANTED | ACCEPTED | ROWS)) != 0) {
+            throw damaged(bytes);
+        }
+        boolean hasRows = (bytes[0] & ROWS) != 0;
         byte[] rows = null;
         if (hasRows) {
-            int length = ByteWriter.getInt(bytes, at);
+            int length = bytes.length < at + Integer.BYTES ? -1 : ByteWriter.getInt(bytes, at);
             at += Integer.BYTES;
             if (length < 0 || length > bytes.length - at) {
                 throw damaged(bytes);
@@ -180,23 +186,29 @@ public final class PaxosQuestion {
             rows = Arrays.copyOfRange(bytes, at, at + length);
             at += length;
         }
-        boolean hasAccepted = bytes.length > 0 && (bytes[0] & ACCEPTED) != 0;
-        if (bytes.length < at + (hasAccepted ? 2 * Ballot.BYTES : 0)) {
+        boolean hasAccepted = (bytes[0] & ACCEPTED) != 0;
+        if (hasAccepted ? bytes.length < at + 2 * Ballot.BYTES : bytes.length != at) {
             throw damaged(bytes);
         }
         Proposal accepted = hasAccepted ? accepted(bytes, at) : null;
         PaxosState state =
-                new PaxosState(
-                        Ballot.read(bytes, 1), accepted, Ballot.read(bytes, 1 + Ballot.BYTES));
+                new PaxosState(answered(bytes, 1), accepted, answered(bytes, 1 + Ballot.BYTES));
         return new Promise((bytes[0] & GRANTED) != 0, state, rows);
     }
 
     private static Proposal accepted(byte[] bytes, int at) {
         int changeAt = at + 2 * Ballot.BYTES;
         return new Proposal(
-                Ballot.read(bytes, at),
-                Ballot.read(bytes, at + Ballot.BYTES),
+                answered(bytes, at),
+                answered(bytes, at + Ballot.BYTES),
                 Arrays.copyOfRange(bytes, changeAt, bytes.length));
+    }
+
+    private static Ballot answered(byte[] bytes, int at) {
+        if (!Ballot.isOne(bytes, at)) {
+            throw damaged(bytes);
+        }
+        return Ballot.read(bytes, at);
     }
 
     private static ReplicaFormatException damaged(byte[] bytes) {

@@ -63,6 +63,7 @@ final class DataCluster {
     private int requests;
     private @Nullable DataNode avoided;
     private @Nullable DataNode watched;
+    private @Nullable DataNode garbling;
     private int unsent;
     private Runnable onSent = () -> {};
 
@@ -361,6 +362,17 @@ final class DataCluster {
                 && message.kind() == Message.Kind.REQUEST
                 && message.verb() == Verb.WRITE
                 && simulation.happens(lostWrites);
+    }
+
+    /// Has a node answer questions about rows and ballots with bytes that mean nothing.
+    void setGarbling(DataNode node) {
+        garbling = node;
+    }
+
+    boolean garbles(DataNode by, Message message) {
+        return by == garbling
+                && message.kind() == Message.Kind.RESPONSE
+                && (message.verb() == Verb.READ || message.verb() == Verb.PAXOS);
     }
 
     boolean breaksConnection() {

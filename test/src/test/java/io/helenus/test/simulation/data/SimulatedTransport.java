@@ -37,6 +37,9 @@ final class SimulatedTransport implements MessageTransport {
         ByteBuffer payload = message.payload();
         byte[] bytes = new byte[payload.remaining()];
         payload.get(bytes);
+        if (cluster.garbles(process.node, message)) {
+            cluster.simulation.random.nextBytes(bytes);
+        }
         long deadline = cluster.simulation.nowNanos() + left;
         DataNode target = cluster.at(to);
         if (!target.isRunning() && cluster.simulation.happens(0.5)) { // else nobody says so
