@@ -68,7 +68,8 @@ public final class Coordinator {
                         environment.timeouts(),
                         failures,
                         environment.wallMicros(),
-                        new LateAnswers(environment.nanoTime(), environment.timer()));
+                        new LateAnswers(environment.nanoTime(), environment.timer()),
+                        environment.random());
         LongSupplier wallMicros = environment.wallMicros();
         RandomGenerator random = environment.random();
         late = new LateWrites(calls, environment.tables(), wallMicros);

@@ -8,9 +8,11 @@ import io.helenus.engine.tracing.Trace;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// How this node asks others, and itself, to read and write. Any thread.
@@ -25,6 +27,7 @@ final class ReplicaCalls {
     private final FailureAnswers failures;
     private final LongSupplier wallMicros;
     private final LateAnswers lateAnswers;
+    private final RandomGenerator random;
     private volatile @Nullable Messenger messenger;
 
     ReplicaCalls(
@@ -34,7 +37,8 @@ final class ReplicaCalls {
             RequestTimeouts timeouts,
             FailureAnswers failures,
             LongSupplier wallMicros,
-            LateAnswers lateAnswers) {
+            LateAnswers lateAnswers,
+            RandomGenerator random) {
         this.ranges = ranges;
         this.writes = writes;
         this.missed = missed;
@@ -42,6 +46,7 @@ final class ReplicaCalls {
         this.failures = failures;
         this.wallMicros = wallMicros;
         this.lateAnswers = lateAnswers;
+        this.random = random;
     }
 
     /// From now on there are others.
@@ -139,8 +144,12 @@ final class ReplicaCalls {
         request(to.endpoint(), Verb.WRITE, payload, timeoutNanos, handler);
     }
 
-    /// The same to several that are near each other and far from here, by way of the first.
+    /// The same to several that are near each other and far from here, by way of one of them. That is
+    /// drawn for each write: else one that is silent would hold up all of them.
+    ///
+    /// @param to is put in another order
     void write(List<Endpoint> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        Collections.swap(to, 0, random.nextInt(to.size()));
         Trace trace = Trace.current();
         if (trace == null) {
             messenger().requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);

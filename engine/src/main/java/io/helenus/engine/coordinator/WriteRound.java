@@ -318,10 +318,13 @@ final class WriteRound implements ResponseHandler {
                 return;
             }
             isOver = true;
+            // At EACH_QUORUM, what one data centre has more makes up for nothing.
+            int received = Math.min(taken, required - 1);
             failure =
                     failures.isEmpty()
-                            ? calls.failures().writeTimeout(level, type, taken, required)
-                            : calls.failures().writeFailure(level, type, taken, required, failures);
+                            ? calls.failures().writeTimeout(level, type, received, required)
+                            : calls.failures()
+                                    .writeFailure(level, type, received, required, failures);
         }
         listener.failed(failure);
     }
