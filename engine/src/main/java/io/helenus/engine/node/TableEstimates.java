@@ -19,11 +19,12 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// How much the node has of each table in the ranges of which it is the first replica. Tokens are hashes: so partitions
-/// are taken to be spread evenly between the first and the last one of a file, or over the ring in memory. What several
+/// are taken to be spread evenly over the node's ranges, in a file between its first and its last one. What several
 /// files have of one partition counts several times. Any thread.
 ///
 /// @param cluster null before the node is in one
@@ -34,15 +35,30 @@ record TableEstimates(
         UUID self,
         String datacenter) {
     /// Partitions between two tokens, both inclusive.
-    private record Spread(long first, long last, long partitions, long bytes) {
+    ///
+    /// @param tokens how many of those between them are the node's
+    private record Spread(long first, long last, double tokens, long partitions, long bytes) {
+        static Spread over(
+                List<TokenRange> held, long first, long last, long partitions, long bytes) {
+            double tokens = 0;
+            for (TokenRange range : held) {
+                tokens += tokensOf(range, first, last);
+            }
+            return new Spread(first, last, tokens, partitions, bytes);
+        }
+
         /// How many of them lie in a range that does not go around the end of the ring.
         double in(TokenRange range) {
             if (first == last) {
                 return range.contains(first) ? partitions : 0;
             }
+            return tokens == 0 ? 0 : tokensOf(range, first, last) / tokens * partitions;
+        }
+
+        private static double tokensOf(TokenRange range, long first, long last) {
             double from = Math.max((double) first, (double) range.left());
             double to = Math.min((double) last, (double) range.right());
-            return Math.max(0, to - from) / ((double) last - first) * partitions;
+            return Math.max(0, to - from);
         }
     }
 
@@ -59,9 +75,11 @@ record TableEstimates(
                     || SchemaNames.isVirtualSystem(keyspace.name())) {
                 continue;
             }
-            List<TokenRange> primary = primary(ring, keyspace);
+            Placement placement = Placement.of(ring, keyspace.replication().onRing());
+            List<TokenRange> held = ranges(placement, replicas -> replicas.contains(self));
+            List<TokenRange> primary = ranges(placement, this::isFirstOf);
             for (TableSchema table : keyspace.tables().values()) {
-                List<Spread> spreads = spreads(storage.table(table.id()));
+                List<Spread> spreads = spreads(storage.table(table.id()), held);
                 add(table, RangeType.PRIMARY, primary, spreads, rows);
                 add(table, RangeType.LOCAL_PRIMARY, local, spreads, rows);
             }
@@ -69,12 +87,14 @@ record TableEstimates(
         return rows;
     }
 
-    private List<TokenRange> primary(Ring ring, KeyspaceSchema keyspace) {
-        Placement placement = Placement.of(ring, keyspace.replication().onRing());
+    private boolean isFirstOf(Replicas replicas) {
+        return !replicas.isEmpty() && replicas.get(0).hostId().equals(self);
+    }
+
+    private static List<TokenRange> ranges(Placement placement, Predicate<Replicas> wanted) {
         List<TokenRange> ranges = new ArrayList<>();
         for (int i = 0; i < placement.rangeCount(); i++) {
-            Replicas replicas = placement.naturalOfRange(i);
-            if (replicas.size() > 0 && replicas.get(0).hostId().equals(self)) {
+            if (wanted.test(placement.naturalOfRange(i))) {
                 ranges.add(placement.range(i));
             }
         }
@@ -87,7 +107,7 @@ record TableEstimates(
         return parts;
     }
 
-    private static List<Spread> spreads(@Nullable TableStore store) {
+    private static List<Spread> spreads(@Nullable TableStore store, List<TokenRange> held) {
         List<Spread> spreads = new ArrayList<>();
         if (store == null) {
             return spreads;
@@ -95,13 +115,19 @@ record TableEstimates(
         long unflushed = store.memtablePartitions();
         if (unflushed > 0) {
             spreads.add(
-                    new Spread(Long.MIN_VALUE, Long.MAX_VALUE, unflushed, store.memtableBytes()));
+                    Spread.over(
+                            held,
+                            Long.MIN_VALUE,
+                            Long.MAX_VALUE,
+                            unflushed,
+                            store.memtableBytes()));
         }
         for (SSTable file : store.sstables()) {
             if (file.isOpen()) {
                 SSTableMetadata metadata = file.reader().metadata();
                 spreads.add(
-                        new Spread(
+                        Spread.over(
+                                held,
                                 RowKeys.token(metadata.firstKey(), 0),
                                 RowKeys.token(metadata.lastKey(), 0),
                                 metadata.partitions(),

@@ -1,8 +1,11 @@
 package io.helenus.test.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -12,13 +15,16 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// What monitoring reads of a cluster in `system_views`.
+/// What monitoring reads of a cluster in `system_views`, and Spark in `system`.
 @Timeout(600)
 final class PeerViewsTest {
     private static final int NODES = 3;
@@ -51,6 +57,37 @@ final class PeerViewsTest {
                                 clients.execute(node, "SELECT host_id FROM system.local").one())
                         .getUuid("host_id"));
         return ids;
+    }
+
+    /// Spark's connector adds these up.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void estimatesOfAllNodesTogetherAreTheTable(int replicas) {
+        int partitions = 900;
+        String keyspace = "estimated" + replicas;
+        clients.execute(
+                0,
+                "CREATE KEYSPACE %s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': %d}"
+                        .formatted(keyspace, replicas));
+        clients.execute(0, "CREATE TABLE %s.t (k int PRIMARY KEY)".formatted(keyspace));
+        String batch =
+                IntStream.range(0, partitions)
+                        .mapToObj(k -> "INSERT INTO %s.t (k) VALUES (%d);".formatted(keyspace, k))
+                        .collect(Collectors.joining(" ", "BEGIN UNLOGGED BATCH ", " APPLY BATCH"));
+        clients.execute(
+                0,
+                SimpleStatement.newInstance(batch)
+                        .setConsistencyLevel(DefaultConsistencyLevel.ALL));
+
+        long estimated = 0;
+        for (int node = 0; node < NODES; node++) {
+            String query =
+                    "SELECT sum(partitions_count) FROM system.size_estimates WHERE keyspace_name = '%s'";
+            estimated +=
+                    clients.execute(node, query.formatted(keyspace)).all().getFirst().getLong(0);
+        }
+
+        assertThat(estimated).isCloseTo(partitions, withinPercentage(10));
     }
 
     @Test
