@@ -118,7 +118,7 @@ final class RingRoutes {
         return Json.object()
                 .put("name", view.state().name())
                 .put("snitch", view.snitch())
-                .put("dynamic_snitch", false)
+                .put("dynamic_snitch", true) // replicas that answer later are asked later
                 .put("partitioner", view.partitioner())
                 .put("epoch", view.state().epoch())
                 .put("note", Ownership.of(view.state().schema(), view.state().ring(), null).note())
