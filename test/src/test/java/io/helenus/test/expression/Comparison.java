@@ -19,7 +19,7 @@ final class Comparison {
 
     /// Each start of Cassandra decides anew what a list of times and whole numbers is a list of.
     private static final Pattern TIMES_OR_NUMBERS =
-            Pattern.compile("requires a numeric .* of type frozen<(list|set)<timestamp>>");
+            Pattern.compile("requires a numeric .* of type (frozen<)?(list|set)<timestamp>");
 
     private static final Pattern LOST =
             Pattern.compile(
