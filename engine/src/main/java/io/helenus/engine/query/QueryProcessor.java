@@ -148,6 +148,9 @@ public final class QueryProcessor implements RequestHandler {
 
     /// One that grew for a large request is not kept.
     private void giveBack(Worker worker, boolean ioAllowed) {
+        if (ioAllowed) { // no others call user-defined functions
+            worker.select.discardGroup();
+        }
         if (worker.bytes() > WORKER_BYTES_KEPT) {
             worker.close();
             if (!ioAllowed) {

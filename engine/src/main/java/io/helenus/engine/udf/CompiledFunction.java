@@ -6,6 +6,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.udf.guard.Budget;
 import io.helenus.engine.udf.guard.BudgetExceededError;
 import io.helenus.engine.udf.guard.MemoryPool;
+import io.helenus.engine.udf.types.CompactCopy;
 import io.helenus.engine.udf.types.FunctionBody;
 import io.helenus.engine.udf.types.JavaCodec;
 import io.helenus.engine.udf.types.UDFContext;
@@ -75,6 +76,73 @@ public final class CompiledFunction {
     /// @return false if the result is null: nothing was appended
     /// @throws CqlException.FunctionFailure if the function throws something, or takes too much
     public boolean call(Arguments arguments, ByteWriter out, RequestCalls others) {
+        return appended(() -> invoke(arguments), out, others);
+    }
+
+    /// Calls the function of an aggregate, and makes its result the state.
+    ///
+    /// @param argumentBytes of all arguments that are not the state already: it may keep them
+    /// @throws CqlException.FunctionFailure also if the state has become too large
+    public void accumulate(
+            Arguments arguments, long argumentBytes, KeptState state, RequestCalls others) {
+        Budget budget = begin(others);
+        try {
+            Object next = invoke(arguments);
+            state.set(next, budget.allocated() + argumentBytes);
+            count(budget.elapsed(), others);
+        } catch (Throwable e) { // whatever a function may throw is its own
+            throw failure(e, budget, "");
+        } finally {
+            budget.end();
+        }
+        if (state.isToBeMeasured()) {
+            measure(state, others);
+        }
+    }
+
+    private void measure(KeptState state, RequestCalls others) {
+        Budget budget = begin(others);
+        try {
+            Object copy = CompactCopy.of(schema.returnType(), state.value());
+            if (!state.setMeasured(copy, budget.allocated(), pool)) {
+                throw new BudgetExceededError(Budget.NO_MEMORY_LEFT);
+            }
+            others.add(budget.elapsed());
+        } catch (RuntimeException | BudgetExceededError | StackOverflowError e) {
+            throw failure(e, budget, " for the state of an aggregate");
+        } finally {
+            budget.end();
+        }
+    }
+
+    /// Appends the state that [#accumulate] has left, as [#call] does a result.
+    public boolean write(KeptState state, ByteWriter out, RequestCalls others) {
+        return appended(state::value, out, others);
+    }
+
+    private interface Computation {
+        @Nullable Object result() throws Throwable;
+    }
+
+    private boolean appended(Computation computation, ByteWriter out, RequestCalls others) {
+        Budget budget = begin(others);
+        int at = out.length();
+        try {
+            Object result = computation.result();
+            if (result != null) {
+                JavaCodec.write(schema.returnType(), result, out);
+            }
+            count(budget.elapsed(), others);
+            return result != null;
+        } catch (Throwable e) { // whatever a function may throw is its own
+            out.setLength(at);
+            throw failure(e, budget, "");
+        } finally {
+            budget.end();
+        }
+    }
+
+    private Budget begin(RequestCalls others) {
         if (others.nanos() > REQUEST_TIMES * limits.fail().toNanos()) {
             throw failure(
                     "User defined functions of one request ran longer than %dms"
@@ -82,32 +150,30 @@ public final class CompiledFunction {
         }
         Budget budget = Budget.current();
         budget.begin(nanoTime, limits.fail().toNanos(), limits.bytesMax(), pool);
-        int at = out.length();
-        try {
-            @Nullable Object[] values = new Object[schema.argumentTypes().size()];
-            for (int i = 0; i < values.length; i++) {
-                values[i] = arguments.get(i);
-            }
-            Object result = method.invokeExact(values);
-            if (result != null) {
-                JavaCodec.write(schema.returnType(), result, out);
-            }
-            count(budget.elapsed(), others);
-            return result != null;
-        } catch (BudgetExceededError e) {
-            out.setLength(at);
-            String text = "User defined function %s %s".formatted(signature(), e.getMessage());
-            if (isSlow(budget.elapsed())) {
-                LOG.warn("{}", text);
-            }
-            throw failure(text);
-        } catch (Throwable e) { // whatever a function may throw is its own
-            out.setLength(at);
-            String text = e.toString();
-            throw failure(text.substring(0, Math.min(text.length(), MESSAGE_CHARS_MAX)));
-        } finally {
-            budget.end();
+        return budget;
+    }
+
+    private @Nullable Object invoke(Arguments arguments) throws Throwable {
+        @Nullable Object[] values = new Object[schema.argumentTypes().size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = arguments.get(i);
         }
+        return method.invokeExact(values);
+    }
+
+    /// @param purpose what the budget was spent on, if not on the function itself
+    private CqlException.FunctionFailure failure(Throwable thrown, Budget budget, String purpose) {
+        if (!(thrown instanceof BudgetExceededError)) {
+            String text = thrown.toString();
+            return failure(text.substring(0, Math.min(text.length(), MESSAGE_CHARS_MAX)));
+        }
+        String text =
+                "User defined function %s %s%s"
+                        .formatted(signature(), thrown.getMessage(), purpose);
+        if (isSlow(budget.elapsed())) {
+            LOG.warn("{}", text);
+        }
+        return failure(text);
     }
 
     private boolean isSlow(long nanos) {

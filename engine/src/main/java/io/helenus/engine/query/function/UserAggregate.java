@@ -9,6 +9,7 @@ import io.helenus.engine.schema.FunctionSignature;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.udf.FunctionRuntime;
+import io.helenus.engine.udf.KeptState;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -75,30 +76,48 @@ public final class UserAggregate implements ScalarFunction {
                 schema.toString(), schema.argumentTypes(), schema.returnType());
     }
 
-    /// The state before the first row.
-    public byte @Nullable [] initialState() {
-        return schema.initialBytes();
+    /// For one execution of a statement.
+    public Group newGroup() {
+        return new Group();
     }
 
-    /// Takes a row.
-    ///
-    /// @param stateAndArguments the state first
-    /// @param out the next state
-    /// @return false if the state stays as it is
-    public boolean next(Evaluation evaluation, Slice[] stateAndArguments, Slice out) {
-        if (!stateFunction.takes(stateAndArguments)) {
-            return false;
+    /// What has been gathered of a group of rows. One thread at a time.
+    public final class Group {
+        private final KeptState state = new KeptState();
+
+        /// The state is still that of `INITCOND`, which is there as bytes.
+        private boolean isInitial = true;
+
+        private Group() {}
+
+        /// Takes a row.
+        ///
+        /// @param arguments from the second on; the first is room for the state
+        public void add(Evaluation evaluation, Slice[] arguments) {
+            arguments[0].set(schema.initialBytes());
+            if (stateFunction.accumulate(evaluation, isInitial ? null : state, arguments, state)) {
+                isInitial = false;
+            }
         }
-        stateFunction.execute(evaluation, stateAndArguments, out);
-        return true;
-    }
 
-    /// Makes the result of the last state, which `out` may be.
-    public void finish(Evaluation evaluation, Slice state, Slice out) {
-        if (finalFunction == null) {
-            out.set(state);
-        } else {
-            finalFunction.execute(evaluation, new Slice[] {state}, out);
+        public void result(Evaluation evaluation, Slice out) {
+            if (finalFunction != null) {
+                Slice initial = new Slice();
+                initial.set(schema.initialBytes());
+                finalFunction.execute(
+                        evaluation, isInitial ? null : state, new Slice[] {initial}, out);
+            } else if (isInitial) {
+                out.set(schema.initialBytes());
+            } else {
+                stateFunction.write(evaluation, state, out);
+            }
+        }
+
+        /// Begins another group. Has to follow the last one, too, however that has ended: a state holds memory that all
+        /// functions share.
+        public void reset() {
+            state.clear();
+            isInitial = true;
         }
     }
 

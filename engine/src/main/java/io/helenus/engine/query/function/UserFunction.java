@@ -10,6 +10,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NormalForm;
 import io.helenus.engine.udf.CompiledFunction;
 import io.helenus.engine.udf.FunctionRuntime;
+import io.helenus.engine.udf.KeptState;
 import io.helenus.engine.udf.types.JavaCodec;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
@@ -78,12 +79,18 @@ public final class UserFunction implements ScalarFunction {
     }
 
     /// Whether the function is called for these arguments: many are not if one is null.
-    boolean takes(Slice[] arguments) {
+    ///
+    /// @param first stands for the first argument, if there is one
+    private boolean takes(@Nullable KeptState first, Slice[] arguments) {
         if (schema.calledOnNullInput()) {
             return true;
         }
         for (int i = 0; i < arguments.length; i++) {
-            if (SimpleFunction.isNull(arguments[i], argumentTypes.get(i))) {
+            boolean isNull =
+                    i == 0 && first != null
+                            ? first.value() == null
+                            : SimpleFunction.isNull(arguments[i], argumentTypes.get(i));
+            if (isNull) {
                 return false;
             }
         }
@@ -92,27 +99,76 @@ public final class UserFunction implements ScalarFunction {
 
     @Override
     public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
-        if (!runtime.isEnabled()) {
-            throw CqlException.invalid(FunctionSupport.DISABLED);
-        }
-        if (!takes(arguments)) {
+        execute(evaluation, null, arguments, out);
+    }
+
+    /// @param first stands for the first argument, if there is one
+    void execute(Evaluation evaluation, @Nullable KeptState first, Slice[] arguments, Slice out) {
+        requireEnabled();
+        if (!takes(first, arguments)) {
             out.setNull();
             return;
         }
+        ByteWriter arena = evaluation.arena();
+        int at = arena.length();
+        boolean hasResult =
+                compiled().call(decoded(first, arguments), arena, evaluation.functionCalls());
+        setResult(hasResult, arena, at, out);
+    }
+
+    /// Executes it as the function of an aggregate that takes a row.
+    ///
+    /// @param first stands for the first argument, if there is one
+    /// @param next takes the result
+    /// @return false if it was not called
+    boolean accumulate(
+            Evaluation evaluation, @Nullable KeptState first, Slice[] arguments, KeptState next) {
+        if (!takes(first, arguments)) {
+            return false;
+        }
+        requireEnabled();
+        long bytes = 0;
+        for (int i = first == null ? 0 : 1; i < arguments.length; i++) {
+            bytes += Math.max(0, arguments[i].length());
+        }
+        compiled().accumulate(decoded(first, arguments), bytes, next, evaluation.functionCalls());
+        return true;
+    }
+
+    /// Gives what [#accumulate] has left as a value.
+    void write(Evaluation evaluation, KeptState state, Slice out) {
+        ByteWriter arena = evaluation.arena();
+        int at = arena.length();
+        setResult(compiled().write(state, arena, evaluation.functionCalls()), arena, at, out);
+    }
+
+    private void requireEnabled() {
+        if (!runtime.isEnabled()) {
+            throw CqlException.invalid(FunctionSupport.DISABLED);
+        }
+    }
+
+    private CompiledFunction compiled() {
         CompiledFunction function = compiled;
         if (function == null) {
             function = runtime.compiled(schema, keyspace);
             compiled = function;
         }
-        ByteWriter arena = evaluation.arena();
-        int at = arena.length();
-        if (function.call(
-                index -> decode(index, arguments[index]), arena, evaluation.functionCalls())) {
+        return function;
+    }
+
+    private void setResult(boolean hasResult, ByteWriter arena, int at, Slice out) {
+        if (hasResult) {
             out.set(arena.array(), at, arena.length() - at);
             normalize(out, arena);
         } else {
             out.setNull();
         }
+    }
+
+    private CompiledFunction.Arguments decoded(@Nullable KeptState first, Slice[] arguments) {
+        return index ->
+                index == 0 && first != null ? first.value() : decode(index, arguments[index]);
     }
 
     private @Nullable Object decode(int index, Slice value) {

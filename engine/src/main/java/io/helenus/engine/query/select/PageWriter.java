@@ -359,6 +359,10 @@ final class PageWriter {
         return rows.array().length;
     }
 
+    void discardGroup() {
+        group.discard();
+    }
+
     /// Between pages.
     void release() {
         spares.keep(rows);

@@ -112,10 +112,15 @@ final class RowGroup {
         int mark = evaluation.arena().length();
         Totals totals = new Totals(evaluation, states);
         Selector.writeAll(selectors, totals, scratch, out);
+        evaluation.arena().setLength(mark);
+        discard();
+    }
+
+    /// Ends the group without a row.
+    void discard() {
         for (Aggregate.State state : states) {
             state.reset();
         }
-        evaluation.arena().setLength(mark);
         open = false;
     }
 

@@ -74,6 +74,12 @@ public final class SelectExecution {
         return selectPlan.simpleRow() ? commands.command().key() : rows.partition();
     }
 
+    /// After a request, which may have failed within a group: states of user-defined aggregates hold memory that all
+    /// functions share.
+    public void discardGroup() {
+        page.discardGroup();
+    }
+
     /// Leaves its buffer of rows to others. It is of no further use.
     public void release() {
         page.release();

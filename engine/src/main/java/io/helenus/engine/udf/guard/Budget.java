@@ -16,6 +16,8 @@ public final class Budget {
     /// What a method of the library may take.
     private static final int STEPS_OF_CALL = 64;
 
+    public static final String NO_MEMORY_LEFT = "found no memory that other functions had left";
+
     /// What a small object takes.
     public static final int BYTES_OF_OBJECT = 32;
 
@@ -68,6 +70,11 @@ public final class Budget {
         }
     }
 
+    /// Bytes since the call began.
+    public long allocated() {
+        return BYTES_AT_FIRST + bytesTaken - bytesLeft;
+    }
+
     /// Nanoseconds since the call began.
     public long elapsed() {
         return nanoTime.getAsLong() - begun;
@@ -114,7 +121,7 @@ public final class Budget {
             throw new BudgetExceededError("allocated more than " + (bytesMax >> 20) + " MiB");
         }
         if (!pool.take(more)) {
-            throw new BudgetExceededError("found no memory that other functions had left");
+            throw new BudgetExceededError(NO_MEMORY_LEFT);
         }
         bytesTaken += more;
         bytesLeft += more;

@@ -4,7 +4,7 @@ package io.helenus.engine.udf.guard;
 public final class BudgetExceededError extends Error {
     private static final long serialVersionUID = 1;
 
-    BudgetExceededError(String what) {
+    public BudgetExceededError(String what) {
         super(what, null, false, false);
     }
 }

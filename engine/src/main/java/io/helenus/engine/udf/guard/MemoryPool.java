@@ -2,7 +2,7 @@ package io.helenus.engine.udf.guard;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What all functions that run at a time may allocate together, beyond the little that each has anyway. Any thread.
+/// What all functions that run at a time and all states of aggregates may take together, beyond the little that each has anyway. Any thread.
 public final class MemoryPool {
     private final AtomicLong bytesLeft;
 
@@ -11,7 +11,7 @@ public final class MemoryPool {
     }
 
     /// @return whether there was enough
-    boolean take(long bytes) {
+    public boolean take(long bytes) {
         if (bytesLeft.addAndGet(-bytes) >= 0) {
             return true;
         }
@@ -19,7 +19,7 @@ public final class MemoryPool {
         return false;
     }
 
-    void giveBack(long bytes) {
+    public void giveBack(long bytes) {
         bytesLeft.addAndGet(bytes);
     }
 }

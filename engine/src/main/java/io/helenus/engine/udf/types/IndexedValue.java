@@ -1,6 +1,7 @@
 package io.helenus.engine.udf.types;
 
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.udf.guard.Budget;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -27,6 +28,7 @@ public abstract sealed class IndexedValue<T extends IndexedValue<T>> permits Tup
     private final @Nullable Object[] parts;
 
     IndexedValue(List<CqlType> types, @Nullable Object[] parts) {
+        Budget.current().allocate((long) Budget.BYTES_OF_OBJECT * parts.length);
         this.types = types;
         this.parts = parts;
     }

@@ -165,13 +165,7 @@ public final class JavaCodec {
     ///
     /// @throws IllegalArgumentException if it is none of the type
     public static void write(CqlType type, Object value, ByteWriter out) {
-        Class<?> wanted = javaClass(type);
-        if (!wanted.isInstance(value)) {
-            throw new IllegalArgumentException(
-                    "Invalid value for CQL type %s, expecting %s but got %s"
-                            .formatted(
-                                    type.cqlName(), wanted.getName(), value.getClass().getName()));
-        }
+        requireOfType(type, value);
         Budget.current().call();
         int at = out.length();
         switch (value) {
@@ -212,6 +206,16 @@ public final class JavaCodec {
             type.validate(out.array(), at, out.length() - at);
         } catch (InvalidValueException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    static void requireOfType(CqlType type, Object value) {
+        Class<?> wanted = javaClass(type);
+        if (!wanted.isInstance(value)) {
+            throw new IllegalArgumentException(
+                    "Invalid value for CQL type %s, expecting %s but got %s"
+                            .formatted(
+                                    type.cqlName(), wanted.getName(), value.getClass().getName()));
         }
     }
 

@@ -1,0 +1,62 @@
+package io.helenus.engine.udf;
+
+import io.helenus.engine.udf.guard.MemoryPool;
+import org.jspecify.annotations.Nullable;
+
+/// The state of an aggregate between two rows, as the object that its function has returned. One thread at a time.
+///
+/// A state cannot have grown by more than its calls have allocated. When that is as much as it had, it is measured
+/// anew: so a row costs the same however large the state is, and the state takes at most twice what was measured.
+/// That much is taken from the pool of all functions until [#clear].
+public final class KeptState {
+    /// What a state may take without asking the pool.
+    private static final long BYTES_FREE = 4_096;
+
+    private @Nullable Object value;
+    private long bytesMeasured;
+    private long bytesSince;
+    private @Nullable MemoryPool pool;
+    private long bytesTaken;
+
+    public @Nullable Object value() {
+        return value;
+    }
+
+    /// Lets go of the value, and leaves its memory to others.
+    public void clear() {
+        if (pool != null) {
+            pool.giveBack(bytesTaken);
+            pool = null;
+        }
+        value = null;
+        bytesMeasured = 0;
+        bytesSince = 0;
+        bytesTaken = 0;
+    }
+
+    /// @param bytesMore by which it may be larger than the last
+    void set(@Nullable Object next, long bytesMore) {
+        value = next;
+        bytesSince += bytesMore;
+    }
+
+    boolean isToBeMeasured() {
+        return bytesSince > Math.max(bytesMeasured, BYTES_FREE / 2);
+    }
+
+    /// @return false if the pool has no room for it
+    boolean setMeasured(@Nullable Object measured, long bytes, MemoryPool from) {
+        long wanted = Math.max(0, 2 * bytes - BYTES_FREE);
+        if (wanted < bytesTaken) {
+            from.giveBack(bytesTaken - wanted);
+        } else if (wanted > bytesTaken && !from.take(wanted - bytesTaken)) {
+            return false;
+        }
+        pool = wanted > 0 ? from : null;
+        bytesTaken = wanted;
+        value = measured;
+        bytesMeasured = bytes;
+        bytesSince = 0;
+        return true;
+    }
+}
