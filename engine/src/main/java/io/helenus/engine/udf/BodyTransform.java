@@ -41,9 +41,9 @@ import java.util.Set;
 /// | instruction          | what is added                                                                  |
 /// |----------------------|--------------------------------------------------------------------------------|
 /// | jump back            | a step                                                                         |
-/// | method call          | some steps and bytes, and the size of the result; or another method is called  |
+/// | method call          | some steps, and the size of a new result; or another method is called          |
 /// | new object or array  | its size, before it is made                                                    |
-/// | handler of exceptions| errors go on, from a place that no handler covers                              |
+/// | handler of exceptions| errors go on, from a place that no handler covers; its size                    |
 final class BodyTransform implements CodeTransform {
     private static final ClassDesc BUDGET = desc(Budget.class);
     private static final ClassDesc GUARDS = desc(Guards.class);

@@ -12,8 +12,11 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.nio.Buffer;
 import java.text.Format;
 import java.util.Calendar;
+import java.util.Date;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,12 @@ final class CallTransform {
     private static final MethodTypeDesc NOTHING = MethodTypeDesc.of(ConstantDescs.CD_void);
     private static final MethodTypeDesc TAKES_LONG =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_long);
+    private static final MethodTypeDesc TAKES_OBJECT =
+            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object);
+
+    /// Other methods of buffers return the one that they are called on.
+    private static final Set<String> MAKING_BUFFERS =
+            Set.of("allocate", "wrap", "duplicate", "slice");
 
     private final AllowedCalls allowed;
     private final CodeRules rules;
@@ -49,7 +58,10 @@ final class CallTransform {
                 Throwable.class.isAssignableFrom(type)
                         || Calendar.class.isAssignableFrom(type)
                         || IndexedValue.class.isAssignableFrom(type);
-        boolean isMedium = type == UUID.class || type.getPackageName().startsWith("java.time");
+        boolean isMedium =
+                type == UUID.class
+                        || type == Date.class
+                        || type.getPackageName().startsWith("java.time");
         return isLarge ? 1_024 : isMedium ? 128 : Budget.BYTES_OF_OBJECT;
     }
 
@@ -122,6 +134,9 @@ final class CallTransform {
         Method guard = allowed.guard(type, isStatic, name, signature);
         if (guard != null && guard.getReturnType().equals(signature.returnType())) {
             to.aload(budget).invokevirtual(BUDGET, "call", NOTHING);
+            if (makesResult(type, name, signature.returnType())) {
+                allocate(to, budget, Budget.BYTES_OF_OBJECT);
+            }
             to.invokestatic(
                     BodyTransform.desc(guard.getDeclaringClass()), guard.getName(), desc(guard));
             return;
@@ -131,22 +146,33 @@ final class CallTransform {
             return;
         }
         to.aload(budget).invokevirtual(BUDGET, "call", NOTHING);
-        if (bytes(signature.returnType()) > Budget.BYTES_OF_OBJECT) {
-            allocate(to, budget, bytes(signature.returnType()));
+        Class<?> result = signature.returnType();
+        if (!makesResult(type, name, result)) {
+            to.with(call);
+        } else if (MethodType.methodType(result).hasWrappers()) {
+            to.with(call).dup().invokestatic(GUARDS, "boxed", TAKES_OBJECT);
+        } else {
+            allocate(to, budget, bytes(result));
+            to.with(call);
+            if (mayBeLarge(result)) {
+                to.dup().invokestatic(GUARDS, "made", TAKES_OBJECT);
+            }
         }
-        to.with(call);
-        if (mayBeLarge(signature.returnType())) {
-            to.dup()
-                    .invokestatic(
-                            GUARDS,
-                            "made",
-                            MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
-        }
+    }
+
+    /// Whether the result may be a new object. What is declared as `Object` is an element of something.
+    private static boolean makesResult(Class<?> owner, String method, Class<?> result) {
+        boolean isOwnerItself =
+                result == StringBuilder.class
+                        || Buffer.class.isAssignableFrom(result)
+                                && !MAKING_BUFFERS.contains(method);
+        boolean isPart = IndexedValue.class.isAssignableFrom(owner) && !method.equals("toString");
+        return !(result.isPrimitive() || result == Object.class || isOwnerItself || isPart);
     }
 
     private static boolean mayBeLarge(Class<?> type) {
         return type.isArray()
-                || CharSequence.class.isAssignableFrom(type) && type != StringBuilder.class
+                || CharSequence.class.isAssignableFrom(type)
                 || Number.class.isAssignableFrom(type) && type.getPackageName().equals("java.math");
     }
 

@@ -44,6 +44,13 @@ class FunctionBudgetTest {
                 "StringBuilder b = new StringBuilder(x); while (true) b.append(b);|allocated more than 32 MiB",
                 "List<Object> l = new ArrayList<>(); while (true) l.add(new long[1000]);|allocated more than 32 MiB",
                 "List<Object> l = new LinkedList<>(); while (true) l.add(1);|allocated more than 32 MiB",
+                "Deque<Object> d = new ArrayDeque<>(); while (true) d.push(x);|allocated more than 32 MiB",
+                "Deque<Object> d = new ArrayDeque<>(); while (true) d.addLast(x);|allocated more than 32 MiB",
+                "LinkedList<Object> l = new LinkedList<>(); while (true) l.addFirst(x);|allocated more than 32 MiB",
+                "Queue<Object> q = new LinkedList<>(); while (true) q.offer(x);|allocated more than 32 MiB",
+                "Set<Integer> s = new TreeSet<>(); for (int i = 0; ; i++) s.add(i);|allocated more than 32 MiB",
+                "Long[] a = new Long[3_000_000]; for (int i = 0; ; i++) a[i] = (long) i;|allocated more than 32 MiB",
+                "Object[] a = new Object[50_000]; for (int i = 0; i < a.length; i++) try { Integer.parseInt(x); } catch (Exception e) { a[i] = e; } return x;|allocated more than 32 MiB",
                 "Map<Integer, Integer> m = new HashMap<>(); for (int i = 0; ; i++) m.put(i, i);|allocated more than 32 MiB",
                 "return \"\" + new int[Integer.MAX_VALUE].length;|allocated more than 32 MiB",
                 "return \"\" + new byte[100_000][100_000].length;|allocated more than 32 MiB",
@@ -75,6 +82,27 @@ class FunctionBudgetTest {
                 .startsWith("! ")
                 .contains(reason);
         assertThat(functions.text("return x;", "next")).isEqualTo("next");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "double sum = 0;|sum += Math.sqrt(i);",
+                "int n = 0;|n = Math.min(n + x.length(), x.charAt(0));",
+                "List<Integer> l = Arrays.asList(1000, 2000); long n = 0;|n += l.get(i & 1);",
+                "Map<Character, Integer> m = new HashMap<>();|m.put('a', m.getOrDefault('a', 0) & 7);",
+                "Set<String> s = new HashSet<>();|if (s.contains(x)) s.add(x); else s.add(x);",
+                "ByteBuffer b = ByteBuffer.allocate(8);|b.putInt(0, b.getInt(0) + 1);",
+                "StringBuilder b = new StringBuilder();|b.append('c');",
+                "TupleValue t = udfContext.newTupleValue(\"tuple<int, text>\").setString(1, x);|t.setInt(0, t.getString(1).length());",
+            })
+    void callsThatMakeNothingTakeNoMemory(String before, String repeated) {
+        String body =
+                "%s for (int i = 0; i < 2_000_000; i++) { %s } return x;"
+                        .formatted(before, repeated);
+        assertThat(patient.text(body, "x")).isEqualTo("x");
     }
 
     /// Each call takes 5 of the 20 ms that it may.

@@ -87,10 +87,9 @@ public final class Budget {
         }
     }
 
-    /// A call of a method that takes little and makes little.
+    /// A call of a method that takes little. What it makes is paid for apart.
     public void call() {
         stepsLeft -= STEPS_OF_CALL;
-        allocate(BYTES_OF_OBJECT);
         if (stepsLeft < 0) {
             look();
         }

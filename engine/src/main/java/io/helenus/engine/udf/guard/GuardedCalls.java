@@ -17,6 +17,8 @@ public final class GuardedCalls {
     /// A tree compares a key with so many others.
     private static final int TREE_DEPTH = 32;
 
+    private static final int BYTES_OF_DIGEST = 512;
+
     private GuardedCalls() {}
 
     private static Budget budget() {
@@ -133,6 +135,7 @@ public final class GuardedCalls {
 
     public static UUID UUID_nameUUIDFromBytes(byte[] name) {
         budget().work(2L * name.length);
+        budget().allocate(BYTES_OF_DIGEST);
         return UUID.nameUUIDFromBytes(name);
     }
 }

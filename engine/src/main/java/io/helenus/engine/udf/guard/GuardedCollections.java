@@ -3,8 +3,12 @@ package io.helenus.engine.udf.guard;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
+import java.util.ListIterator;
 import java.util.Map;
+import java.util.Queue;
+import java.util.RandomAccess;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -31,20 +35,49 @@ public final class GuardedCollections {
         budget().work(self.size() * (1 + (Weight.of(wanted) >> 3)));
     }
 
+    private static void payPlace(Collection<?> in) {
+        budget().allocate(in instanceof RandomAccess ? 2 * SLOT : Budget.BYTES_OF_OBJECT);
+    }
+
     public static boolean add(Collection<@Nullable Object> self, @Nullable Object element) {
-        if (self instanceof List) {
-            budget().allocate(2 * SLOT);
-        } else {
-            payKey(element);
-            budget().allocate(ENTRY);
+        if (!(self instanceof Set)) {
+            payPlace(self);
+            return self.add(element);
         }
-        return self.add(element);
+        payKey(element);
+        boolean isNew = self.add(element);
+        budget().allocate(isNew ? ENTRY : 0);
+        return isNew;
     }
 
     public static void add(List<@Nullable Object> self, int index, @Nullable Object element) {
-        budget().allocate(2 * SLOT);
+        payPlace(self);
         budget().work(self.size() >> 3);
         self.add(index, element);
+    }
+
+    public static void add(ListIterator<@Nullable Object> self, @Nullable Object element) {
+        budget().allocate(Budget.BYTES_OF_OBJECT);
+        self.add(element);
+    }
+
+    public static boolean offer(Queue<@Nullable Object> self, @Nullable Object element) {
+        payPlace(self);
+        return self.offer(element);
+    }
+
+    public static void addFirst(Deque<@Nullable Object> self, @Nullable Object element) {
+        payPlace(self);
+        self.addFirst(element);
+    }
+
+    public static void addLast(Deque<@Nullable Object> self, @Nullable Object element) {
+        payPlace(self);
+        self.addLast(element);
+    }
+
+    public static void push(Deque<@Nullable Object> self, @Nullable Object element) {
+        addFirst(self, element);
     }
 
     public static boolean addAll(
@@ -204,8 +237,10 @@ public final class GuardedCollections {
             @Nullable Object key,
             @Nullable Object value) {
         payKey(key);
-        budget().allocate(ENTRY);
-        return self.put(key, value);
+        int size = self.size();
+        Object before = self.put(key, value);
+        budget().allocate(self.size() > size ? ENTRY : 0);
+        return before;
     }
 
     public static @Nullable Object putIfAbsent(
@@ -213,8 +248,10 @@ public final class GuardedCollections {
             @Nullable Object key,
             @Nullable Object value) {
         payKey(key);
-        budget().allocate(ENTRY);
-        return self.putIfAbsent(key, value);
+        int size = self.size();
+        Object before = self.putIfAbsent(key, value);
+        budget().allocate(self.size() > size ? ENTRY : 0);
+        return before;
     }
 
     public static void putAll(

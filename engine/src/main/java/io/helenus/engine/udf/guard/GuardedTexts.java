@@ -265,7 +265,7 @@ public final class GuardedTexts {
     }
 
     public static String[] split(String self, String expression, int limit) {
-        budget().allocate(2L * self.length());
+        budget().allocate(4L * Budget.BYTES_OF_OBJECT + 2L * self.length());
         String[] parts = Pattern.compile(expression).split(new SteppedText(self, budget()), limit);
         budget().allocate(3L * Budget.BYTES_OF_OBJECT * parts.length);
         return parts;

@@ -18,6 +18,10 @@ public final class Guards {
     private static final int DIGITS_MAX = 10_000;
     private static final int SLOT = 8;
     private static final int ENTRY = 64;
+    private static final int BOX = 16;
+
+    /// With its stack trace.
+    private static final int EXCEPTION = 1_024;
 
     private Guards() {}
 
@@ -47,17 +51,34 @@ public final class Guards {
         }
     }
 
+    /// Pays for a number, a character or a boolean as an object, unless Java has one of it for all.
+    public static void boxed(@Nullable Object value) {
+        boolean isShared =
+                switch (value) {
+                    case null -> true;
+                    case Boolean _, Byte _ -> true;
+                    case Character character -> character <= Byte.MAX_VALUE;
+                    case Short _, Integer _, Long _ ->
+                            ((Number) value).longValue() == ((Number) value).byteValue();
+                    default -> false;
+                };
+        if (!isShared) {
+            Budget.current().allocate(BOX);
+        }
+    }
+
     private static void characters(long count) {
         Budget budget = Budget.current();
         budget.allocate(2 * count);
         budget.work(count >> 3);
     }
 
-    /// First thing in every handler of exceptions: errors are not for functions.
+    /// First thing in every handler of exceptions: errors are not for functions, and an exception can be kept.
     public static void caught(Throwable thrown) {
         if (thrown instanceof Error error) {
             throw error;
         }
+        Budget.current().allocate(EXCEPTION);
     }
 
     static void requireDigits(long digits) {

@@ -24,15 +24,16 @@ final class Weight {
         if (depth > DEPTH_MAX) {
             throw new BudgetExceededError("nests collections more than " + DEPTH_MAX + " deep");
         }
-        budget.allocate(Budget.BYTES_OF_OBJECT); // to go through it
         long weight = OF_NUMBER;
         switch (value) {
             case Collection<?> collection -> {
+                budget.allocate(Budget.BYTES_OF_OBJECT); // to go through it
                 for (Object element : collection) {
                     weight += of(element, budget, depth + 1) + 2;
                 }
             }
             case Map<?, ?> map -> {
+                budget.allocate(Budget.BYTES_OF_OBJECT);
                 for (Map.Entry<?, ?> entry : map.entrySet()) {
                     weight += of(entry.getKey(), budget, depth + 1);
                     weight += of(entry.getValue(), budget, depth + 1) + 2;

@@ -238,6 +238,7 @@ public final class JavaCodec {
         }
         for (Object part : parts) {
             byte[] bytes = encode(type.element(), part);
+            Budget.current().allocate(Budget.BYTES_OF_OBJECT + 2L * bytes.length);
             ElementWriter.writeToVector(type, out, bytes, 0, bytes.length);
         }
     }
