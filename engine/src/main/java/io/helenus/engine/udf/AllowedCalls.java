@@ -5,15 +5,18 @@ import io.helenus.engine.udf.guard.GuardedCollections;
 import io.helenus.engine.udf.guard.GuardedNumbers;
 import io.helenus.engine.udf.guard.GuardedTexts;
 import io.helenus.engine.udf.guard.Guards;
+import io.helenus.engine.udf.guard.Tolls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.constant.ConstantDescs;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What functions may do with the Java library: `allowed.txt`, and the methods of the package `guard` that stand for
@@ -45,6 +49,13 @@ final class AllowedCalls {
 
     /// Those that look at the argument of a constructor.
     private final Map<String, Method> constructors = new HashMap<>();
+
+    /// Those of [Tolls] by their names, the ones with more parameters first.
+    private final Map<String, List<Method>> tolls =
+            Arrays.stream(Tolls.class.getDeclaredMethods())
+                    .filter(method -> Modifier.isPublic(method.getModifiers()))
+                    .sorted(Comparator.comparingInt(Method::getParameterCount).reversed())
+                    .collect(Collectors.groupingBy(Method::getName));
 
     AllowedCalls() {
         for (String line : lines()) {
@@ -144,6 +155,35 @@ final class AllowedCalls {
         return allowsPlain(owner, name)
                 ? null
                 : guarded.get(key(Object.class.getName(), name, type.parameterList()));
+    }
+
+    /// What is to be called before a method, which is allowed by that; null if there is nothing.
+    ///
+    /// @param arguments with the object first, if the method has one
+    @Nullable Method toll(Class<?> owner, String name, List<Class<?>> arguments) {
+        boolean isConstructor = name.equals(ConstantDescs.INIT_NAME);
+        for (Class<?> each : isConstructor ? Set.<Class<?>>of(owner) : withSupertypes(owner)) {
+            String key = each.getSimpleName() + "_" + (isConstructor ? ANY_CONSTRUCTOR : name);
+            for (Method toll : tolls.getOrDefault(key, List.of())) {
+                if (toll.isVarArgs() || takesFirst(toll.getParameterTypes(), arguments)) {
+                    return toll;
+                }
+            }
+        }
+        return null;
+    }
+
+    private static boolean takesFirst(Class<?>[] parameters, List<Class<?>> arguments) {
+        if (parameters.length > arguments.size()) {
+            return false;
+        }
+        for (int i = 0; i < parameters.length; i++) {
+            if (parameters[i] != Object.class
+                    && !parameters[i].isAssignableFrom(arguments.get(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Whether the method may be called as it is.

@@ -2,6 +2,7 @@ package io.helenus.engine.udf;
 
 import io.helenus.engine.udf.guard.Budget;
 import io.helenus.engine.udf.guard.Guards;
+import io.helenus.engine.udf.guard.Tolls;
 import io.helenus.engine.udf.types.IndexedValue;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
@@ -13,9 +14,11 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.nio.Buffer;
+import java.text.DecimalFormatSymbols;
 import java.text.Format;
 import java.util.Calendar;
 import java.util.Date;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -34,7 +37,7 @@ final class CallTransform {
 
     /// Other methods of buffers return the one that they are called on.
     private static final Set<String> MAKING_BUFFERS =
-            Set.of("allocate", "wrap", "duplicate", "slice");
+            Set.of("allocate", "wrap", "duplicate", "slice", "asReadOnlyBuffer");
 
     private final AllowedCalls allowed;
     private final CodeRules rules;
@@ -51,7 +54,7 @@ final class CallTransform {
 
     /// What an object of the type takes with what belongs to it, and with what making it leaves behind.
     static long bytes(Class<?> type) {
-        if (Format.class.isAssignableFrom(type)) {
+        if (Format.class.isAssignableFrom(type) || type == DecimalFormatSymbols.class) {
             return 2_048;
         }
         boolean isLarge =
@@ -103,6 +106,12 @@ final class CallTransform {
     private void construct(
             CodeBuilder to, InvokeInstruction call, Class<?> type, MethodType signature) {
         if (!allowed.allowsConstructor(type, signature)) {
+            Method toll = allowed.toll(type, ConstantDescs.INIT_NAME, signature.parameterList());
+            if (toll != null) {
+                pay(to, toll, signature.parameterList());
+                to.with(call);
+                return;
+            }
             rules.refuse(
                     to,
                     call,
@@ -141,7 +150,12 @@ final class CallTransform {
                     BodyTransform.desc(guard.getDeclaringClass()), guard.getName(), desc(guard));
             return;
         }
-        if (!allowed.allowsPlain(type, name)) {
+        List<Class<?>> arguments =
+                (isStatic ? signature : signature.insertParameterTypes(0, type)).parameterList();
+        Method toll = allowed.toll(type, name, arguments);
+        if (toll != null) {
+            pay(to, toll, arguments);
+        } else if (!allowed.allowsPlain(type, name)) {
             rules.refuse(to, call, "call to %s.%s()".formatted(type.getName(), name));
             return;
         }
@@ -160,10 +174,46 @@ final class CallTransform {
         }
     }
 
+    /// Calls a method of [Tolls] with the arguments that are on the stack, and leaves them there.
+    private static void pay(CodeBuilder to, Method toll, List<Class<?>> arguments) {
+        int[] slots = new int[arguments.size()];
+        for (int i = slots.length - 1; i >= 0; i--) {
+            TypeKind kind = TypeKind.from(arguments.get(i));
+            slots[i] = to.allocateLocal(kind);
+            to.storeLocal(kind, slots[i]);
+        }
+        if (toll.isVarArgs()) {
+            to.loadConstant(slots.length).anewarray(ConstantDescs.CD_Object);
+            for (int i = 0; i < slots.length; i++) {
+                to.dup().loadConstant(i);
+                load(to, slots[i], arguments.get(i), Object.class);
+                to.aastore();
+            }
+        } else {
+            Class<?>[] parameters = toll.getParameterTypes();
+            for (int i = 0; i < parameters.length; i++) {
+                load(to, slots[i], arguments.get(i), parameters[i]);
+            }
+        }
+        to.invokestatic(BodyTransform.desc(Tolls.class), toll.getName(), desc(toll));
+        for (int i = 0; i < slots.length; i++) {
+            to.loadLocal(TypeKind.from(arguments.get(i)), slots[i]);
+        }
+    }
+
+    private static void load(CodeBuilder to, int slot, Class<?> type, Class<?> wanted) {
+        to.loadLocal(TypeKind.from(type), slot);
+        if (type.isPrimitive() && !wanted.isPrimitive()) {
+            ClassDesc box = BodyTransform.desc(MethodType.methodType(type).wrap().returnType());
+            to.invokestatic(box, "valueOf", MethodTypeDesc.of(box, BodyTransform.desc(type)));
+        }
+    }
+
     /// Whether the result may be a new object. What is declared as `Object` is an element of something.
     private static boolean makesResult(Class<?> owner, String method, Class<?> result) {
         boolean isOwnerItself =
                 result == StringBuilder.class
+                        || result == StringBuffer.class
                         || Buffer.class.isAssignableFrom(result)
                                 && !MAKING_BUFFERS.contains(method);
         boolean isPart = IndexedValue.class.isAssignableFrom(owner) && !method.equals("toString");

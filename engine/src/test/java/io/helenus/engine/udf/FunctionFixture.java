@@ -8,6 +8,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.udf.types.JavaCodec;
 import io.helenus.sstable.model.ByteWriter;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,6 +46,19 @@ final class FunctionFixture {
         ByteWriter out = new ByteWriter();
         boolean any = function.call(_ -> value, out, new RequestCalls(warnings::add));
         return any ? JavaCodec.decode(returned, out.array(), 0, out.length()) : null;
+    }
+
+    /// What a function makes of a tuple or a value of a user type whose parts are all null.
+    String textOfParts(CqlType type, String body) {
+        byte[] firstIsNull = {-1, -1, -1, -1};
+        ByteWriter out = new ByteWriter();
+        var _ =
+                compile(type, NativeType.TEXT, body)
+                        .call(
+                                _ -> JavaCodec.decode(type, firstIsNull, 0, firstIsNull.length),
+                                out,
+                                new RequestCalls(warnings::add));
+        return new String(out.toArray(), StandardCharsets.UTF_8);
     }
 
     /// What a function makes of a text; or the error that it ends with.

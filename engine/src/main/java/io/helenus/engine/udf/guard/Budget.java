@@ -126,8 +126,9 @@ public final class Budget {
         bytesLeft += more;
     }
 
+    /// Looks at the clock: also before a call that may take long, if nobody knows how long.
     @SuppressWarnings("ThreadPriorityCheck") // about platform threads
-    private void look() {
+    void look() {
         stepsLeft = STEPS_BETWEEN_LOOKS;
         long now = elapsed();
         if (now > nanosMax) {

@@ -1,7 +1,7 @@
 package io.helenus.engine.udf.guard;
 
 import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.Base64;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /// [GuardedCollections] and [GuardedNumbers].
 @SuppressWarnings({"unused", "MethodName"}) // as the methods that they stand for
 public final class GuardedCalls {
-    /// A tree compares a key with so many others.
-    private static final int TREE_DEPTH = 32;
-
     private static final int BYTES_OF_DIGEST = 512;
 
     private GuardedCalls() {}
@@ -61,71 +58,14 @@ public final class GuardedCalls {
         return GuardedTexts.String_valueOf(value);
     }
 
-    // Arrays
+    /// Prints nothing: the output of a node is not for functions.
+    public static void printStackTrace(Throwable self) {}
 
-    public static void Arrays_sort(int[] array) {
-        budget().work((long) TREE_DEPTH * array.length);
-        Arrays.sort(array);
-    }
+    // Bytes
 
-    public static void Arrays_sort(long[] array) {
-        budget().work((long) TREE_DEPTH * array.length);
-        Arrays.sort(array);
-    }
-
-    public static void Arrays_sort(double[] array) {
-        budget().work((long) TREE_DEPTH * array.length);
-        Arrays.sort(array);
-    }
-
-    public static void Arrays_sort(Object[] array) {
-        GuardedCollections.paySort(Arrays.asList(array));
-        Arrays.sort(array);
-    }
-
-    public static void Arrays_fill(int[] array, int value) {
-        budget().work(array.length);
-        Arrays.fill(array, value);
-    }
-
-    public static void Arrays_fill(byte[] array, byte value) {
-        budget().work(array.length);
-        Arrays.fill(array, value);
-    }
-
-    public static void Arrays_fill(char[] array, char value) {
-        budget().work(array.length);
-        Arrays.fill(array, value);
-    }
-
-    public static byte[] Arrays_copyOf(byte[] array, int length) {
-        Guards.array(length, 1);
-        return Arrays.copyOf(array, length);
-    }
-
-    public static byte[] Arrays_copyOfRange(byte[] array, int from, int to) {
-        Guards.array(Math.max(0, to - from), 1);
-        return Arrays.copyOfRange(array, from, to);
-    }
-
-    public static int[] Arrays_copyOf(int[] array, int length) {
-        Guards.array(length, Integer.BYTES);
-        return Arrays.copyOf(array, length);
-    }
-
-    public static boolean Arrays_equals(byte[] a, byte[] b) {
-        budget().work(a.length >> 3);
-        return Arrays.equals(a, b);
-    }
-
-    public static String Arrays_toString(Object[] array) {
-        budget().allocate(2 * Weight.paid(array));
-        return Arrays.toString(array);
-    }
-
-    public static String Arrays_toString(int[] array) {
-        budget().allocate(16L * array.length);
-        return Arrays.toString(array);
+    /// With separators of its own, the text could be of any length.
+    public static Base64.Encoder Base64_getMimeEncoder() {
+        return Base64.getMimeEncoder();
     }
 
     public static ByteBuffer ByteBuffer_allocate(int capacity) {

@@ -31,7 +31,7 @@ public final class GuardedCollections {
         budget().work(TREE_DEPTH * (Weight.of(key) >> 3));
     }
 
-    private static void paySearch(Collection<?> self, @Nullable Object wanted) {
+    static void paySearch(Collection<?> self, @Nullable Object wanted) {
         budget().work(self.size() * (1 + (Weight.of(wanted) >> 3)));
     }
 
@@ -97,7 +97,7 @@ public final class GuardedCollections {
         return self.remove(wanted);
     }
 
-    private static void payProduct(Collection<?> self, Collection<?> other) {
+    static void payProduct(Collection<?> self, Collection<?> other) {
         budget().work(self.size() * Weight.of(other));
     }
 
@@ -170,42 +170,13 @@ public final class GuardedCollections {
         return Collections.min((Collection<Comparable<Object>>) of);
     }
 
-    public static Set<?> Set_of(Object one) {
-        return Set_of(new Object[] {one});
-    }
-
-    public static Set<?> Set_of(Object one, Object two) {
-        return Set_of(new Object[] {one, two});
-    }
-
-    public static Set<?> Set_of(Object one, Object two, Object three) {
-        return Set_of(new Object[] {one, two, three});
-    }
-
-    public static List<?> List_of() {
-        return List.of();
-    }
-
-    public static List<?> List_of(Object one) {
-        return List_of(new Object[] {one});
-    }
-
-    public static List<?> List_of(Object one, Object two) {
-        return List_of(new Object[] {one, two});
-    }
-
-    public static List<?> List_of(Object one, Object two, Object three) {
-        return List_of(new Object[] {one, two, three});
-    }
-
     public static List<?> List_of(Object... elements) {
         budget().allocate((long) SLOT * elements.length);
         return List.of(elements);
     }
 
     public static Set<?> Set_of(Object... elements) {
-        budget().allocate((long) SLOT * elements.length);
-        var _ = Weight.paid(elements);
+        Tolls.Set_of(elements);
         return Set.of(elements);
     }
 

@@ -30,28 +30,12 @@ public final class GuardedNumbers {
         return Guards.small(self.pow(exponent));
     }
 
-    public static BigDecimal setScale(BigDecimal self, int scale) {
-        Guards.requireDigits(Math.abs((long) scale));
-        return Guards.small(self.setScale(scale));
-    }
-
-    public static BigDecimal setScale(BigDecimal self, int scale, RoundingMode rounding) {
-        Guards.requireDigits(Math.abs((long) scale));
-        return Guards.small(self.setScale(scale, rounding));
-    }
-
     public static BigDecimal divide(BigDecimal self, BigDecimal by) {
         return Guards.small(self.divide(by));
     }
 
     public static BigDecimal divide(BigDecimal self, BigDecimal by, RoundingMode rounding) {
         return Guards.small(self.divide(by, rounding));
-    }
-
-    public static BigDecimal divide(
-            BigDecimal self, BigDecimal by, int scale, RoundingMode rounding) {
-        Guards.requireDigits(Math.abs((long) scale));
-        return Guards.small(self.divide(by, scale, rounding));
     }
 
     public static BigDecimal divide(BigDecimal self, BigDecimal by, java.math.MathContext context) {

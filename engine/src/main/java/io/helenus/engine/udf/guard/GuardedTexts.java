@@ -1,12 +1,13 @@
 package io.helenus.engine.udf.guard;
 
 import java.util.Locale;
+import java.util.StringTokenizer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// As [GuardedCalls], for texts. Regular expressions read texts through [SteppedText], which counts.
-@SuppressWarnings({"unused", "MethodName"}) // as the methods that they stand for
+@SuppressWarnings({"unused", "MethodName", "JdkObsolete"}) // as the methods that they stand for
 public final class GuardedTexts {
     /// A format asks for wider fields by mistake.
     private static final int WIDTH_DIGITS_MAX = 4;
@@ -185,32 +186,33 @@ public final class GuardedTexts {
         return self.append(value);
     }
 
-    public static StringBuilder insert(StringBuilder self, int at, @Nullable String text) {
-        grow(text == null ? 4 : text.length());
-        budget().work(self.length() >> 3);
-        return self.insert(at, text);
+    // StringTokenizer: any of its calls may go through all of its text
+
+    public static boolean hasMoreTokens(StringTokenizer self) {
+        budget().look();
+        return self.hasMoreTokens();
     }
 
-    public static StringBuilder insert(StringBuilder self, int at, char value) {
-        grow(1);
-        budget().work(self.length() >> 3);
-        return self.insert(at, value);
+    public static boolean hasMoreElements(StringTokenizer self) {
+        return hasMoreTokens(self);
     }
 
-    public static void setLength(StringBuilder self, int length) {
-        grow(Math.max(0, length - self.length()));
-        self.setLength(length);
+    public static int countTokens(StringTokenizer self) {
+        budget().look();
+        return self.countTokens();
     }
 
-    public static int indexOf(StringBuilder self, String part) {
-        payProduct(self.length(), part.length());
-        return self.indexOf(part);
+    public static String nextToken(StringTokenizer self) {
+        budget().look();
+        String token = self.nextToken();
+        Guards.made(token);
+        return token;
     }
 
     // Regular expressions
 
     private static Matcher matcher(String text, String expression) {
-        return Pattern.compile(expression).matcher(new SteppedText(text, budget()));
+        return Pattern.compile(expression).matcher(new SteppedText(text));
     }
 
     public static Pattern Pattern_compile(String expression) {
@@ -230,34 +232,81 @@ public final class GuardedTexts {
 
     public static Matcher matcher(Pattern self, CharSequence text) {
         budget().allocate(8L * Budget.BYTES_OF_OBJECT);
-        return self.matcher(new SteppedText(text.toString(), budget()));
+        return self.matcher(new SteppedText(text.toString()));
     }
 
     public static boolean matches(String self, String expression) {
         return matcher(self, expression).matches();
     }
 
+    public static Matcher reset(Matcher self) {
+        return self.reset();
+    }
+
     public static String replaceAll(String self, String expression, String by) {
-        return replace(matcher(self, expression), self, by, Integer.MAX_VALUE);
+        return replaceAll(matcher(self, expression), by);
     }
 
     public static String replaceFirst(String self, String expression, String by) {
-        return replace(matcher(self, expression), self, by, 1);
+        return replaceFirst(matcher(self, expression), by);
     }
 
-    private static String replace(Matcher matcher, String text, String by, int most) {
+    public static String replaceAll(Matcher self, String by) {
+        return replace(self, by, Integer.MAX_VALUE);
+    }
+
+    public static String replaceFirst(Matcher self, String by) {
+        return replace(self, by, 1);
+    }
+
+    private static String replace(Matcher matcher, String by, int most) {
+        matcher.reset();
         StringBuilder result = new StringBuilder();
-        int references = 1;
+        for (int i = 0; i < most && matcher.find(); i++) {
+            payReplacement(matcher, by);
+            matcher.appendReplacement(result, by);
+        }
+        grow(2L * matcher.regionEnd());
+        return matcher.appendTail(result).toString();
+    }
+
+    /// A group that looks ahead or behind may be longer than what was found.
+    private static void payReplacement(Matcher matcher, String by) {
+        long references = 0;
         for (int i = 0; i < by.length(); i++) {
             references += by.charAt(i) == '$' ? 1 : 0;
         }
-        for (int i = 0; i < most && matcher.find(); i++) {
-            long found = matcher.end() - (long) matcher.start();
-            grow(by.length() + found * references);
-            matcher.appendReplacement(result, by);
+        long longest = 0;
+        for (int group = 0; references > 0 && group <= matcher.groupCount(); group++) {
+            budget().step();
+            longest = Math.max(longest, matcher.end(group) - matcher.start(group));
         }
-        grow(2L * text.length());
-        return matcher.appendTail(result).toString();
+        grow(by.length() + references * longest);
+    }
+
+    public static Matcher appendReplacement(Matcher self, StringBuilder to, String by) {
+        payReplacement(self, by);
+        int before = to.length();
+        self.appendReplacement(to, by);
+        grow(to.length() - before);
+        return self;
+    }
+
+    public static Matcher appendReplacement(Matcher self, StringBuffer to, String by) {
+        StringBuilder part = new StringBuilder();
+        var _ = appendReplacement(self, part, by);
+        to.append(part);
+        return self;
+    }
+
+    public static StringBuilder appendTail(Matcher self, StringBuilder to) {
+        grow(self.regionEnd());
+        return self.appendTail(to);
+    }
+
+    public static StringBuffer appendTail(Matcher self, StringBuffer to) {
+        grow(self.regionEnd());
+        return self.appendTail(to);
     }
 
     public static String[] split(String self, String expression) {
@@ -265,8 +314,16 @@ public final class GuardedTexts {
     }
 
     public static String[] split(String self, String expression, int limit) {
-        budget().allocate(4L * Budget.BYTES_OF_OBJECT + 2L * self.length());
-        String[] parts = Pattern.compile(expression).split(new SteppedText(self, budget()), limit);
+        return split(Pattern.compile(expression), self, limit);
+    }
+
+    public static String[] split(Pattern self, CharSequence text) {
+        return split(self, text, 0);
+    }
+
+    public static String[] split(Pattern self, CharSequence text, int limit) {
+        budget().allocate(4L * Budget.BYTES_OF_OBJECT + 2L * text.length());
+        String[] parts = self.split(new SteppedText(text.toString()), limit);
         budget().allocate(3L * Budget.BYTES_OF_OBJECT * parts.length);
         return parts;
     }

@@ -39,6 +39,7 @@ public final class Guards {
         switch (value) {
             case CharSequence text -> characters(text.length());
             case char[] text -> characters(text.length);
+            case int[] numbers -> array(numbers.length, Integer.BYTES);
             case byte[] bytes -> Budget.current().allocate(bytes.length);
             case BigInteger number -> small(number);
             case BigDecimal number -> small(number);

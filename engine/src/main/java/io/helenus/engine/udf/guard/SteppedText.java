@@ -1,14 +1,15 @@
 package io.helenus.engine.udf.guard;
 
 /// A text that counts how often it is looked at, so that an expression that tries the same again and again comes to
-/// an end.
+/// an end. It holds no budget: within the state of an aggregate it may get to another thread.
 final class SteppedText implements CharSequence {
-    private final String text;
-    private final Budget budget;
+    private static final int STEPS_PAID_TOGETHER = 256;
 
-    SteppedText(String text, Budget budget) {
+    private final String text;
+    private int steps;
+
+    SteppedText(String text) {
         this.text = text;
-        this.budget = budget;
     }
 
     @Override
@@ -18,13 +19,16 @@ final class SteppedText implements CharSequence {
 
     @Override
     public char charAt(int index) {
-        budget.step();
+        if (++steps == STEPS_PAID_TOGETHER) {
+            steps = 0;
+            Budget.current().work(STEPS_PAID_TOGETHER);
+        }
         return text.charAt(index);
     }
 
     @Override
     public CharSequence subSequence(int start, int end) {
-        budget.allocate(Budget.BYTES_OF_OBJECT + 2L * (end - start));
+        Budget.current().allocate(Budget.BYTES_OF_OBJECT + 2L * (end - start));
         return text.substring(start, end);
     }
 

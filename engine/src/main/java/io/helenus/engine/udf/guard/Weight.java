@@ -1,7 +1,13 @@
 package io.helenus.engine.udf.guard;
 
+import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// How much there is to look at in a value: about as many characters as its text has. Methods that go through all of
@@ -51,7 +57,15 @@ final class Weight {
             case java.math.BigInteger number -> weight += number.bitLength() / 3;
             case java.math.BigDecimal number ->
                     weight += number.precision() + Math.abs((long) number.scale());
-            case null, default -> {}
+            case Optional<?> optional -> weight += of(optional.orElse(null), budget, depth + 1);
+            case StringJoiner joiner -> weight += Integer.toUnsignedLong(joiner.length());
+            case Throwable thrown -> weight += of(thrown.getMessage(), budget, depth + 1);
+            case Pattern pattern -> weight += pattern.pattern().length();
+            case Matcher matcher ->
+                    weight += (long) matcher.pattern().pattern().length() + matcher.regionEnd();
+            case ByteBuffer bytes -> weight += bytes.remaining();
+            case null -> {}
+            default -> weight += value.getClass().isArray() ? Array.getLength(value) : 0;
         }
         return weight;
     }

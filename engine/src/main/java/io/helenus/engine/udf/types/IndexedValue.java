@@ -37,6 +37,10 @@ public abstract sealed class IndexedValue<T extends IndexedValue<T>> permits Tup
         return parts[index];
     }
 
+    final void setPart(int index, Object value) {
+        parts[index] = value;
+    }
+
     final int size() {
         return parts.length;
     }
@@ -62,7 +66,7 @@ public abstract sealed class IndexedValue<T extends IndexedValue<T>> permits Tup
         return Arrays.hashCode(JavaCodec.encode(type(), this));
     }
 
-    private <V> @Nullable V get(int index, Class<V> type) {
+    public <V> @Nullable V get(int index, Class<V> type) {
         if (index < 0 || index >= parts.length) {
             throw new ArrayIndexOutOfBoundsException(index);
         }
@@ -78,7 +82,7 @@ public abstract sealed class IndexedValue<T extends IndexedValue<T>> permits Tup
         }
     }
 
-    private T set(int index, Class<?> type, @Nullable Object value) {
+    private T put(int index, Class<?> type, @Nullable Object value) {
         if (index < 0 || index >= parts.length) {
             throw new ArrayIndexOutOfBoundsException(index);
         }
@@ -182,92 +186,107 @@ public abstract sealed class IndexedValue<T extends IndexedValue<T>> permits Tup
         return parts[index];
     }
 
+    /// The bytes that the part has in CQL.
+    public @Nullable ByteBuffer getBytesUnsafe(int index) {
+        Object part = parts[index];
+        if (part == null) {
+            return null;
+        }
+        byte[] bytes = JavaCodec.encode(types.get(index), part);
+        Budget.current().allocate(4L * Budget.BYTES_OF_OBJECT + bytes.length);
+        return ByteBuffer.wrap(bytes);
+    }
+
+    public <V> T set(int index, @Nullable V value, Class<V> type) {
+        return put(index, type, value);
+    }
+
     public T setToNull(int index) {
         parts[index] = null;
         return (T) this;
     }
 
     public T setBool(int index, boolean value) {
-        return set(index, Boolean.class, value);
+        return put(index, Boolean.class, value);
     }
 
     public T setByte(int index, byte value) {
-        return set(index, Byte.class, value);
+        return put(index, Byte.class, value);
     }
 
     public T setShort(int index, short value) {
-        return set(index, Short.class, value);
+        return put(index, Short.class, value);
     }
 
     public T setInt(int index, int value) {
-        return set(index, Integer.class, value);
+        return put(index, Integer.class, value);
     }
 
     public T setLong(int index, long value) {
-        return set(index, Long.class, value);
+        return put(index, Long.class, value);
     }
 
     public T setTime(int index, long value) {
-        return set(index, Long.class, value);
+        return put(index, Long.class, value);
     }
 
     public T setFloat(int index, float value) {
-        return set(index, Float.class, value);
+        return put(index, Float.class, value);
     }
 
     public T setDouble(int index, double value) {
-        return set(index, Double.class, value);
+        return put(index, Double.class, value);
     }
 
     public T setString(int index, @Nullable String value) {
-        return set(index, String.class, value);
+        return put(index, String.class, value);
     }
 
     public T setVarint(int index, @Nullable BigInteger value) {
-        return set(index, BigInteger.class, value);
+        return put(index, BigInteger.class, value);
     }
 
     public T setDecimal(int index, @Nullable BigDecimal value) {
-        return set(index, BigDecimal.class, value);
+        return put(index, BigDecimal.class, value);
     }
 
     public T setUUID(int index, @Nullable UUID value) {
-        return set(index, UUID.class, value);
+        return put(index, UUID.class, value);
     }
 
     public T setInet(int index, @Nullable InetAddress value) {
-        return set(index, InetAddress.class, value);
+        return put(index, InetAddress.class, value);
     }
 
     public T setTimestamp(int index, @Nullable Date value) {
-        return set(index, Date.class, value);
+        return put(index, Date.class, value);
     }
 
     public T setDate(int index, @Nullable LocalDate value) {
-        return set(index, LocalDate.class, value);
+        return put(index, LocalDate.class, value);
     }
 
     public T setBytes(int index, @Nullable ByteBuffer value) {
-        return set(index, ByteBuffer.class, value);
+        return put(index, ByteBuffer.class, value);
     }
 
     public T setList(int index, @Nullable List<?> value) {
-        return set(index, List.class, value);
+        return put(index, List.class, value);
     }
 
     public T setSet(int index, @Nullable Set<?> value) {
-        return set(index, Set.class, value);
+        return put(index, Set.class, value);
     }
 
     public T setMap(int index, @Nullable Map<?, ?> value) {
-        return set(index, Map.class, value);
+        return put(index, Map.class, value);
     }
 
     public T setUDTValue(int index, @Nullable UDTValue value) {
-        return set(index, UDTValue.class, value);
+        return put(index, UDTValue.class, value);
     }
 
     public T setTupleValue(int index, @Nullable TupleValue value) {
-        return set(index, TupleValue.class, value);
+        return put(index, TupleValue.class, value);
     }
 }

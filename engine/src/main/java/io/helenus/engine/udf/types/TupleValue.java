@@ -1,24 +1,27 @@
 package io.helenus.engine.udf.types;
 
-import io.helenus.engine.types.TupleType;
 import org.jspecify.annotations.Nullable;
 
 /// A `tuple<…>`.
 public final class TupleValue extends IndexedValue<TupleValue> {
-    private final TupleType type;
+    private final io.helenus.engine.types.TupleType type;
 
-    TupleValue(TupleType type, @Nullable Object[] parts) {
+    TupleValue(io.helenus.engine.types.TupleType type, @Nullable Object[] parts) {
         super(type.subTypes(), parts);
         this.type = type;
     }
 
     /// All parts null.
-    TupleValue(TupleType type) {
+    TupleValue(io.helenus.engine.types.TupleType type) {
         this(type, new Object[type.subTypes().size()]);
     }
 
+    public TupleType getType() {
+        return new TupleType(this);
+    }
+
     @Override
-    TupleType type() {
+    io.helenus.engine.types.TupleType type() {
         return type;
     }
 }

@@ -1,6 +1,5 @@
 package io.helenus.engine.udf.types;
 
-import io.helenus.engine.types.UserType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -14,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /// A value of a user type: its fields by number, and here by name.
 public final class UDTValue extends IndexedValue<UDTValue> {
-    private final UserType type;
+    private final io.helenus.engine.types.UserType type;
 
-    UDTValue(UserType type, @Nullable Object[] parts) {
+    UDTValue(io.helenus.engine.types.UserType type, @Nullable Object[] parts) {
         super(type.fieldTypes(), parts);
         this.type = type;
     }
 
     /// All fields null.
-    UDTValue(UserType type) {
+    UDTValue(io.helenus.engine.types.UserType type) {
         this(type, new Object[type.fieldTypes().size()]);
     }
 
@@ -126,6 +125,18 @@ public final class UDTValue extends IndexedValue<UDTValue> {
         return getObject(index(field));
     }
 
+    public <V> @Nullable V get(String field, Class<V> as) {
+        return get(index(field), as);
+    }
+
+    public @Nullable ByteBuffer getBytesUnsafe(String field) {
+        return getBytesUnsafe(index(field));
+    }
+
+    public <V> UDTValue set(String field, @Nullable V value, Class<V> as) {
+        return set(index(field), value, as);
+    }
+
     public UDTValue setToNull(String field) {
         return setToNull(index(field));
     }
@@ -214,8 +225,12 @@ public final class UDTValue extends IndexedValue<UDTValue> {
         return setMap(index(field), value);
     }
 
+    public UserType getType() {
+        return new UserType(this);
+    }
+
     @Override
-    UserType type() {
+    io.helenus.engine.types.UserType type() {
         return type;
     }
 }
