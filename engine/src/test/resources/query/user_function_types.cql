@@ -62,15 +62,11 @@ CREATE FUNCTION c11(x addr) CALLED ON NULL INPUT RETURNS text LANGUAGE java AS '
 SELECT c11(a), c11(a2) FROM t;
 | conform_user_function_types.c11(a) text, conform_user_function_types.c11(a2) text
 | : '{street:''s'',no:7,tags:{''t''}}s7[t]s', '{street:''s2'',no:8,tags:{''t''}}s28[t]s2'
-@ conform_user_function_types.c11(a) text, conform_user_function_types.c11(a2) text
-@ : '{street: ''s'', no: 7, tags: {''t''}}s7[t]s', '{street: ''s2'', no: 8, tags: {''t''}}s28[t]s2'
 CREATE FUNCTION c12(x tuple<int, text>) CALLED ON NULL INPUT RETURNS text LANGUAGE java AS 'return "" + x + x.getString(1) + x.getInt(0);';
 | CREATED FUNCTION
 SELECT c12(tp) FROM t;
 | conform_user_function_types.c12(tp) text
 | : '(1,''one'')one1'
-@ conform_user_function_types.c12(tp) text
-@ : '(1, ''one'')one1'
 CREATE FUNCTION c13(x vector<float, 2>) CALLED ON NULL INPUT RETURNS text LANGUAGE java AS 'return "" + x;';
 | CREATED FUNCTION
 SELECT c13(v) FROM t;
@@ -264,8 +260,6 @@ ALTER TYPE addr ADD zip text;
 SELECT c11(a) FROM t;
 | conform_user_function_types.c11(a) text
 | : '{street:''s'',no:7,tags:{''t''},zip:NULL}s7[t]s'
-@ conform_user_function_types.c11(a) text
-@ : '{street: ''s'', no: 7, tags: {''t''}, zip: null}s7[t]s'
 SELECT r1(i) FROM t;
 | conform_user_function_types.r1(i) frozen<addr>
 | : {street: 'new', no: 2, tags: null, zip: null}

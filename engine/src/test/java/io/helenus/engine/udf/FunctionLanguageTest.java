@@ -102,4 +102,35 @@ class FunctionLanguageTest {
                 """;
         assertThat(functions.textOfParts(pair, body)).isEqualTo("abtrue2[a, b]");
     }
+
+    @Test
+    void aValueOfAUserTypeIsSpelledAsByCassandra() {
+        UserType pair =
+                new UserType(
+                        "ks",
+                        "pair",
+                        List.of("a", "B"),
+                        List.of(NativeType.INT, NativeType.TEXT),
+                        true);
+        assertThat(functions.textOfParts(pair, "return \"\" + x.setInt(0, 1);"))
+                .isEqualTo("{a:1,\"B\":NULL}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "int, text|1, \"z's\"|(1,'z''s')",
+                "int, list<int>, map<int, int>|null, null, null|(NULL,[],{})",
+                "list<int>, set<text>, map<text, double>|List.of(1, 2), Set.of(x), Map.of(x, 1.0)|([1,2],{'ab'},{'ab':1.0})",
+                "timestamp, time, blob|new Date(5), 1L, ByteBuffer.wrap(x.getBytes())|(5,'00:00:00.000000001',0x6162)",
+                "vector<float, 2>, tuple<int, int>|List.of(1f, 2f), udfContext.newTupleValue(\"tuple<int, int>\")|([1.0, 2.0],(NULL,NULL))",
+            })
+    void aTupleIsSpelledAsByCassandra(String types, String parts, String expected) {
+        String body =
+                "return udfContext.newTupleValue(\"tuple<%s>\").getType().newValue(%s).toString();"
+                        .formatted(types, parts);
+        assertThat(functions.text(body, "ab")).isEqualTo(expected);
+    }
 }

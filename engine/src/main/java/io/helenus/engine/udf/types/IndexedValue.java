@@ -50,7 +50,7 @@ public abstract sealed class IndexedValue<T extends IndexedValue<T>> permits Tup
     /// As a literal of CQL.
     @Override
     public final String toString() {
-        return type().format(JavaCodec.encode(type(), this));
+        return ValueText.of(type(), this);
     }
 
     @Override
