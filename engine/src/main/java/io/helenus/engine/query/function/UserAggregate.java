@@ -94,7 +94,9 @@ public final class UserAggregate implements ScalarFunction {
         ///
         /// @param arguments from the second on; the first is room for the state
         public void add(Evaluation evaluation, Slice[] arguments) {
-            arguments[0].set(schema.initialBytes());
+            if (isInitial) {
+                arguments[0].set(schema.initialBytes());
+            }
             if (stateFunction.accumulate(evaluation, isInitial ? null : state, arguments, state)) {
                 isInitial = false;
             }

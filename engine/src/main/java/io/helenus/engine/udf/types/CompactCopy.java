@@ -30,6 +30,7 @@ public final class CompactCopy {
     private CompactCopy() {}
 
     /// @throws IllegalArgumentException if the value or a part of it is none of its type
+    @SuppressWarnings("ByteBufferBackingArray") // a slice holds on to all of it
     public static @Nullable Object of(CqlType type, @Nullable Object value) {
         Budget budget = Budget.current();
         budget.step();
