@@ -9,22 +9,27 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Tells replicas what they lacked. The thread of the request begins it and waits.
-final class RepairRound implements ResponseHandler, WriteCallback {
+final class RepairRound {
     /// After so many bytes a message takes no further partition.
     private static final int MESSAGE_BYTES = 128 << 10;
 
-    private record Told(ReplicaNode replica, ByteWriter payload) {}
+    /// Why a replica may not have what it lacked.
+    ///
+    /// @param isRefusal false if it has said nothing
+    record Failure(ReplicaNode replica, boolean isRefusal, String reason) {}
 
     private final ReplicaCalls calls;
     private final List<Told> messages = new ArrayList<>();
     private final Waiting waiting;
-    private int open; // guarded by this, as the next
-    private boolean failed;
+    private int open; // guarded by this, as the rest
+    private final Map<ReplicaNode, Failure> failures = new LinkedHashMap<>();
 
     RepairRound(ReplicaCalls calls, UUID table, List<RowRepair.Missing> missing, Waiting waiting) {
         this.calls = calls;
@@ -45,26 +50,7 @@ final class RepairRound implements ResponseHandler, WriteCallback {
     }
 
     void begin() {
-        for (Told each : messages) {
-            ByteWriter payload = each.payload();
-            if (each.replica().isSelf()) {
-                calls.writeHere(payload.toArray(), this);
-            } else {
-                calls.write(
-                        each.replica(),
-                        ByteBuffer.wrap(payload.array(), 0, payload.length()),
-                        calls.timeouts().write().toNanos(),
-                        this);
-            }
-        }
-    }
-
-    private void ended(boolean isWritten) {
-        synchronized (this) {
-            open--;
-            failed |= !isWritten;
-        }
-        waiting.wake();
+        messages.forEach(Told::send);
     }
 
     synchronized boolean isOver() {
@@ -72,26 +58,67 @@ final class RepairRound implements ResponseHandler, WriteCallback {
     }
 
     synchronized boolean hasFailed() {
-        return failed;
+        return !failures.isEmpty();
     }
 
-    @Override
-    public void onResponse(Endpoint from, Message response) {
-        ended(true);
+    /// One for each replica that has failed.
+    synchronized List<Failure> failures() {
+        return List.copyOf(failures.values());
     }
 
-    @Override
-    public void onFailure(Endpoint from, RequestFailure failure) {
-        ended(false);
+    private void ended(@Nullable Failure failure) {
+        synchronized (this) {
+            open--;
+            if (failure != null) {
+                failures.merge(
+                        failure.replica(),
+                        failure,
+                        (first, next) -> first.isRefusal() ? first : next);
+            }
+        }
+        waiting.wake();
     }
 
-    @Override
-    public void applied() {
-        ended(true);
-    }
+    /// A message to a replica.
+    private final class Told implements ResponseHandler, WriteCallback {
+        private final ReplicaNode replica;
+        private final ByteWriter payload;
 
-    @Override
-    public void failed(Throwable failure) {
-        ended(false);
+        Told(ReplicaNode replica, ByteWriter payload) {
+            this.replica = replica;
+            this.payload = payload;
+        }
+
+        void send() {
+            if (replica.isSelf()) {
+                calls.writeHere(payload.toArray(), this);
+            } else {
+                calls.write(
+                        replica,
+                        ByteBuffer.wrap(payload.array(), 0, payload.length()),
+                        calls.timeouts().write().toNanos(),
+                        this);
+            }
+        }
+
+        @Override
+        public void onResponse(Endpoint from, Message response) {
+            applied();
+        }
+
+        @Override
+        public void onFailure(Endpoint from, RequestFailure failure) {
+            ended(new Failure(replica, ReplicaFailedException.of(failure) != null, failure.text()));
+        }
+
+        @Override
+        public void applied() {
+            ended(null);
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            ended(new Failure(replica, true, String.valueOf(failure.getMessage())));
+        }
     }
 }

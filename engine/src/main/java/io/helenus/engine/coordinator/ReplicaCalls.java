@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator;
 
+import io.helenus.engine.messaging.LogLimiter;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.ResponseHandler;
 import io.helenus.engine.messaging.Verb;
@@ -28,6 +29,7 @@ final class ReplicaCalls {
     private final LongSupplier wallMicros;
     private final LateAnswers lateAnswers;
     private final RandomGenerator random;
+    private final LogLimiter logged;
     private volatile @Nullable Messenger messenger;
 
     ReplicaCalls(
@@ -47,6 +49,7 @@ final class ReplicaCalls {
         this.wallMicros = wallMicros;
         this.lateAnswers = lateAnswers;
         this.random = random;
+        logged = new LogLimiter(lateAnswers::nanoTime);
     }
 
     /// From now on there are others.
@@ -91,6 +94,11 @@ final class ReplicaCalls {
 
     FailureAnswers failures() {
         return failures;
+    }
+
+    /// Whether it is time to log again what every request may meet.
+    boolean mayLog(String subject) {
+        return logged.permits(subject);
     }
 
     long nowSeconds() {

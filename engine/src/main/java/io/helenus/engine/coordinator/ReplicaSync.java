@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Gives nodes what they lack of ranges of a table, as some nodes together know them: with deletions and the
@@ -141,7 +142,12 @@ public final class ReplicaSync {
         round.begin();
         wakeup.await(round::isOver);
         if (round.hasFailed()) {
-            throw new ReplicaSyncException("A node did not take rows that it lacked");
+            throw new ReplicaSyncException(
+                    round.failures().stream()
+                            .map(each ->
+                                    "%s did not take rows that it lacked: %s"
+                                            .formatted(each.replica(), each.reason()))
+                            .collect(Collectors.joining("; ")));
         }
     }
 
@@ -244,7 +250,7 @@ public final class ReplicaSync {
 
         @Override
         public void onFailure(Endpoint from, RequestFailure why) {
-            fail(from, why.toString());
+            fail(from, why.text());
         }
 
         private final class Here implements RangeServer.Asker {

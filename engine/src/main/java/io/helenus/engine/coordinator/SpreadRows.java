@@ -1,6 +1,7 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.engine.coordinator.answer.Answer;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.index.IndexSearch;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -14,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The rows of a command as the replicas together have them. What is read of the command is asked for in rounds,
 /// ahead of the reader, for several ranges at a time; whoever reads waits for them, on the virtual thread of the
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// are asked again. So a row that is deleted on one replica and missing from a page of another is never taken for
 /// one that is there, and a page is never short because some rows of it were deleted.
 final class SpreadRows implements RowAccess {
+    private static final Logger LOG = LoggerFactory.getLogger(SpreadRows.class);
     private static final byte[] STATICS_START = {RowKeys.POSITION_STATIC};
     private static final byte[] STATICS_END = {RowKeys.POSITION_STATIC + 1};
 
@@ -304,8 +308,28 @@ final class SpreadRows implements RowAccess {
         round.begin();
         waiting.await(round::isOver);
         if (round.hasFailed()) {
-            throw calls.failures().readTimeout(level, answers - 1, answers);
+            throw notRepaired(round.failures(), answers);
         }
+    }
+
+    /// A failure if a replica has said why, else a time-out.
+    private CqlException notRepaired(List<RepairRound.Failure> failures, int answers) {
+        Map<ReplicaNode, RuntimeException> refusals = new LinkedHashMap<>();
+        for (RepairRound.Failure each : failures) {
+            String text =
+                    "did not take rows of %s that it lacked: %s"
+                            .formatted(command.table().store().name(), each.reason());
+            if (calls.mayLog(each.replica() + " " + command.table().id())) {
+                LOG.warn("A read fails, as {} {}", each.replica(), text);
+            }
+            if (each.isRefusal()) {
+                refusals.put(each.replica(), new IllegalStateException("it " + text));
+            }
+        }
+        int received = Math.max(0, answers - failures.size());
+        return refusals.isEmpty()
+                ? calls.failures().readTimeout(level, received, answers)
+                : calls.failures().readFailure(level, received, answers, refusals);
     }
 
     @Override

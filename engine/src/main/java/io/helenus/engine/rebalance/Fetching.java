@@ -158,7 +158,7 @@ final class Fetching implements Runnable {
             sync.run(table.id(), part.ranges(), part.from(), List.of(self), this::passed);
         } catch (ReplicaSyncException e) {
             if (current.get().schema().table(table.id()) != null) {
-                throw e;
+                throw e.in(table);
             } // else it was dropped meanwhile
         }
     }

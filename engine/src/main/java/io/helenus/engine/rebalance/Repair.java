@@ -92,7 +92,8 @@ public final class Repair {
             sync.run(table.id(), part.ranges(), part.known(), part.lacking(), progress);
         } catch (ReplicaSyncException e) {
             if (cluster.state().schema().table(table.id()) != null) {
-                throw e;
+                LOG.warn("Table {} is not repaired: {}", table, e.getMessage());
+                throw e.in(table);
             } // else it was dropped meanwhile
         }
     }

@@ -5,6 +5,8 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.test.simulation.Simulation;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads when all is quiet, when every read has to succeed.
@@ -33,6 +35,34 @@ final class QuietReader {
             throw simulation.failure("there is no answer to " + query);
         }
         return waiting.answer;
+    }
+
+    /// Of a request that has to fail.
+    CqlException failure(DataNode node, Query query) {
+        List<CqlException> failures = new ArrayList<>();
+        cluster.ask(
+                node,
+                query,
+                new Reply() {
+                    @Override
+                    public void answered(Answer given) {
+                        throw simulation.failure("%s is answered: %s".formatted(query, given));
+                    }
+
+                    @Override
+                    public void failed(CqlException why) {
+                        failures.add(why);
+                    }
+
+                    @Override
+                    public void lost() {
+                        throw simulation.failure(query + " is lost when all is quiet");
+                    }
+                });
+        if (!simulation.runUntil(() -> !failures.isEmpty(), SECONDS_MAX * SECOND)) {
+            throw simulation.failure("there is no answer to " + query);
+        }
+        return failures.getFirst();
     }
 
     private final class Waiting implements Reply {
