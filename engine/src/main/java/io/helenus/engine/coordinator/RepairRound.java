@@ -15,9 +15,11 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Tells replicas what they lacked. The thread of the request begins it and waits.
+/// Tells replicas what they lacked, in steps: most often in one, but a partition that is too much for one record of a
+/// commit log goes in parts ([MutationParts]), and messages may overtake each other. The thread of the request begins each
+/// step and waits for it.
 final class RepairRound {
-    /// After so many bytes a message takes no further partition.
+    /// A message of several partitions has at most so many bytes.
     private static final int MESSAGE_BYTES = 128 << 10;
 
     /// Why a replica may not have what it lacked.
@@ -26,33 +28,42 @@ final class RepairRound {
     record Failure(ReplicaNode replica, boolean isRefusal, String reason) {}
 
     private final ReplicaCalls calls;
-    private final List<Told> messages = new ArrayList<>();
+    private final List<Step> steps = new ArrayList<>();
     private final Waiting waiting;
+    private int begun; // steps
     private int open; // guarded by this, as the rest
     private final Map<ReplicaNode, Failure> failures = new LinkedHashMap<>();
 
     RepairRound(ReplicaCalls calls, UUID table, List<RowRepair.Missing> missing, Waiting waiting) {
         this.calls = calls;
         this.waiting = waiting;
-        int bytesMax = Math.min(MESSAGE_BYTES, calls.repairBytesMax());
-        Map<ReplicaNode, ByteWriter> last = new HashMap<>(); // asked, never iterated
         for (RowRepair.Missing each : missing) {
-            ByteWriter payload = last.get(each.replica());
-            if (payload == null || payload.length() >= bytesMax) {
-                payload = WritePayload.begin(false);
-                last.put(each.replica(), payload);
-                messages.add(new Told(each.replica(), payload));
+            List<ByteWriter> parts = MutationParts.of(each.mutation(), calls.repairBytesMax());
+            for (int i = 0; i < parts.size(); i++) {
+                if (i == steps.size()) {
+                    steps.add(new Step());
+                }
+                steps.get(i).add(each.replica(), table, parts.get(i));
             }
-            ByteWriter mutation = each.mutation();
-            WritePayload.add(payload, table, mutation.array(), 0, mutation.length());
         }
-        open = messages.size();
     }
 
-    void begin() {
+    /// Begins the next step, after the one before is over and has not failed.
+    ///
+    /// @return false if there is none
+    boolean beginStep() {
+        if (begun == steps.size()) {
+            return false;
+        }
+        List<Told> messages = steps.get(begun++).messages;
+        synchronized (this) {
+            open += messages.size();
+        }
         messages.forEach(Told::send);
+        return true;
     }
 
+    /// Of the step that was begun last.
     synchronized boolean isOver() {
         return open == 0;
     }
@@ -77,6 +88,23 @@ final class RepairRound {
             }
         }
         waiting.wake();
+    }
+
+    /// Messages that are sent together.
+    private final class Step {
+        private final List<Told> messages = new ArrayList<>();
+        private final Map<ReplicaNode, ByteWriter> last = new HashMap<>(); // asked, never iterated
+
+        void add(ReplicaNode replica, UUID table, ByteWriter mutation) {
+            int bytesMax = Math.min(MESSAGE_BYTES, calls.repairBytesMax());
+            ByteWriter payload = last.get(replica);
+            if (payload == null || payload.length() + mutation.length() > bytesMax) {
+                payload = WritePayload.begin(false);
+                last.put(replica, payload);
+                messages.add(new Told(replica, payload));
+            }
+            WritePayload.add(payload, table, mutation.array(), 0, mutation.length());
+        }
     }
 
     /// A message to a replica.

@@ -139,8 +139,9 @@ public final class ReplicaSync {
         }
         Wakeup wakeup = new Wakeup();
         RepairRound round = new RepairRound(calls, table, missing, wakeup);
-        round.begin();
-        wakeup.await(round::isOver);
+        while (!round.hasFailed() && round.beginStep()) {
+            wakeup.await(round::isOver);
+        }
         if (round.hasFailed()) {
             throw new ReplicaSyncException(
                     round.failures().stream()

@@ -9,10 +9,13 @@ import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +29,28 @@ final class RowRepair {
     private static final class Side {
         private final ReplicaNode replica;
         private final AnswerCursor cursor;
-        private final MutationWriter mutation = new MutationWriter();
-        private byte[] partition = {};
+        private final Map<ByteBuffer, MutationWriter> mutations = new LinkedHashMap<>();
         private boolean isAtEnd;
 
         Side(ReplicaNode replica, AnswerCursor cursor) {
             this.replica = replica;
             this.cursor = cursor;
             isAtEnd = cursor.next() == Kind.END;
+        }
+
+        /// What it lacks of the partition of a key: entries and deletions in one, so that they are seen together.
+        MutationWriter mutation(byte[] key, int offset) {
+            int prefix = RowKeys.partitionLength(key, offset);
+            return mutations.computeIfAbsent(
+                    ByteBuffer.wrap(Arrays.copyOfRange(key, offset, offset + prefix)),
+                    _ ->
+                            new MutationWriter(new ByteWriter())
+                                    .begin(
+                                            0,
+                                            RowKeys.token(key, offset),
+                                            key,
+                                            offset + RowKeys.PARTITION_KEY_OFFSET,
+                                            RowKeys.partitionKeyLength(key, offset)));
         }
 
         /// Moves to a key or behind it.
@@ -154,59 +171,42 @@ final class RowRepair {
         return reversed ? order >= 0 : order < 0;
     }
 
-    private void add(Side side, RowCursor entry) {
+    private static void add(Side side, RowCursor entry) {
         byte[] key = entry.keyArray();
         int offset = entry.keyOffset();
         int prefix = RowKeys.partitionLength(key, offset);
-        enter(side, key, offset, prefix);
-        side.mutation.entry(
-                key,
-                offset + prefix,
-                entry.keyLength() - prefix,
-                entry.valueArray(),
-                entry.valueOffset(),
-                entry.valueLength());
+        side.mutation(key, offset)
+                .entry(
+                        key,
+                        offset + prefix,
+                        entry.keyLength() - prefix,
+                        entry.valueArray(),
+                        entry.valueOffset(),
+                        entry.valueLength());
     }
 
-    private void add(Side side, Deletion deletion) {
+    private static void add(Side side, Deletion deletion) {
         byte[] start = deletion.start;
         byte[] end = deletion.end;
         int prefix = RowKeys.partitionLength(start, 0);
-        enter(side, start, 0, prefix);
-        side.mutation.rangeDeletion(
-                start,
-                prefix,
-                start.length - prefix,
-                end,
-                prefix,
-                end.length - prefix,
-                deletion.timestamp,
-                deletion.time);
-    }
-
-    private void enter(Side side, byte[] key, int offset, int prefix) {
-        if (Arrays.equals(side.partition, 0, side.partition.length, key, offset, offset + prefix)) {
-            return;
-        }
-        finish(side);
-        side.partition = Arrays.copyOfRange(key, offset, offset + prefix);
-        side.mutation.begin(
-                0,
-                RowKeys.token(key, offset),
-                key,
-                offset + RowKeys.PARTITION_KEY_OFFSET,
-                RowKeys.partitionKeyLength(key, offset));
+        side.mutation(start, 0)
+                .rangeDeletion(
+                        start,
+                        prefix,
+                        start.length - prefix,
+                        end,
+                        prefix,
+                        end.length - prefix,
+                        deletion.timestamp,
+                        deletion.time);
     }
 
     private void finish(Side side) {
-        if (side.partition.length > 0 && !side.mutation.isEmpty()) {
-            missing.add(new Missing(side.replica, copy(side.mutation.finish())));
+        for (MutationWriter mutation : side.mutations.values()) {
+            if (!mutation.isEmpty()) {
+                missing.add(new Missing(side.replica, mutation.finish()));
+            }
         }
-        side.partition = new byte[0];
-    }
-
-    private static ByteWriter copy(ByteWriter mutation) {
-        return new ByteWriter(mutation.length()).writeBytes(mutation.array(), 0, mutation.length());
     }
 
     /// Between two bounds of one partition. Compared by what it says.

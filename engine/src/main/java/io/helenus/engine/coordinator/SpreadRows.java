@@ -305,10 +305,11 @@ final class SpreadRows implements RowAccess {
             }
         }
         RepairRound round = new RepairRound(calls, command.table().id(), all, waiting);
-        round.begin();
-        waiting.await(round::isOver);
-        if (round.hasFailed()) {
-            throw notRepaired(round.failures(), answers);
+        while (round.beginStep()) {
+            waiting.await(round::isOver);
+            if (round.hasFailed()) {
+                throw notRepaired(round.failures(), answers);
+            }
         }
     }
 

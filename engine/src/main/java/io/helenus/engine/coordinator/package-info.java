@@ -23,6 +23,7 @@
 /// | `RangesAhead`       | how many ranges of the ring a scan asks for at a time                          |
 /// | `LateAnswers`       | tells requests that replicas are late                                          |
 /// | `RowRepair`         | what a replica lacks of that                                                   |
+/// | `MutationParts`     | the same in parts, where it is too much for one record of a commit log         |
 /// | `PaxosRequest`      | a conditional write, or a read at a serial level, decided among replicas       |
 /// | `Steps`             | takes the steps of that, on an event loop or on a thread that waits            |
 /// | `PaxosServer`       | this node's voice in that                                                      |

@@ -96,7 +96,7 @@ record PlantedMistake(
                 new PlantedMistake(
                         "a read is answered before what it has repaired is written",
                         "coordinator/SpreadRows.java",
-                        "waiting.await(round::isOver);\n        if (round.hasFailed()) {",
+                        "waiting.await(round::isOver);\n            if (round.hasFailed()) {",
                         "if (round.hasFailed()) {",
                         SEEDS_MAX,
                         StoryKind.DIFFERENCES),

@@ -1,0 +1,200 @@
+package io.helenus.test.simulation.data;
+
+import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
+import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
+import static io.helenus.test.simulation.Simulation.MILLI;
+import static io.helenus.test.simulation.Simulation.SECOND;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.error.CqlException;
+import io.helenus.test.simulation.Simulation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Rows and partitions that have grown, write by write, beyond what a record of the commit log (here 32 KiB) or a
+/// message can hold.
+final class LargeRowsTest {
+    private static final int VALUE_BYTES = 3_000;
+    private static final int VALUES = 30;
+    private static final String COLUMNS =
+            "(k int, c int, v int, m map<int, blob>, s map<int, blob> static, PRIMARY KEY (k, c))";
+    private static final String ROW = " WHERE k = 1 AND c = 1";
+    private static final String COUNT = "SELECT c, v, collection_count(m) FROM maps WHERE k = 1";
+
+    private final Simulation simulation = new Simulation(1, false);
+    private final DataCluster cluster =
+            new DataCluster(
+                    simulation,
+                    SyncMode.PERIODIC,
+                    List.of(
+                            "CREATE TABLE maps " + COLUMNS,
+                            "CREATE INDEX ON maps (v)",
+                            "CREATE TABLE brief " + COLUMNS + " WITH gc_grace_seconds = 0",
+                            "CREATE TABLE wide (k int PRIMARY KEY, %s)".formatted(each("b%d blob")),
+                            "CREATE TABLE ranges (k int, c blob, PRIMARY KEY (k, c))"));
+    private final QuietReader client = new QuietReader(cluster);
+    private final DataNode writer = cluster.replicas(1).getFirst();
+    private final DataNode lacking = cluster.replicas(1).getLast();
+
+    @BeforeEach
+    void start() {
+        cluster.nodes.forEach(DataNode::start);
+        cluster.await("all nodes see each other", 60, cluster::isWhole);
+        cluster.nodes.forEach(node -> requireNonNull(node.process()).keepNoHints());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ORDER BY c DESC"})
+    void aReadRepairsALargeCollection(String order) {
+        writeToOne(() -> fill("maps", "m", ROW));
+
+        assertThat(read(writer, COUNT + order)).isEqualTo(counted(VALUES));
+
+        assertThat(readAlone(lacking, COUNT)).isEqualTo(counted(VALUES));
+    }
+
+    @Test
+    void aReadRepairsARowOfManyLargeCells() {
+        write("INSERT INTO wide (k, b0) VALUES (1, %s)".formatted(value(99)));
+        writeToOne(() -> {
+            write("DELETE FROM wide WHERE k = 1");
+            write("INSERT INTO wide (k) VALUES (1)");
+            fillCells(1);
+        });
+        String select = "SELECT %s FROM wide WHERE k = 1".formatted(each("b%d"));
+        String all = readAlone(writer, select);
+
+        assertThat(read(writer, select)).isEqualTo(all);
+
+        assertThat(readAlone(lacking, select)).isEqualTo(all);
+    }
+
+    /// The replica has an element that others have deleted, and lacks those that came after that.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "DELETE m FROM maps" + ROW,
+                "DELETE FROM maps" + ROW,
+                "DELETE FROM maps WHERE k = 1 AND c > 0",
+                "DELETE FROM maps WHERE k = 1"
+            })
+    void whatIsDeletedIsNeverSeenBesideWhatCameLater(String deletion) {
+        write("UPDATE maps SET m[-1] = %s%s".formatted(value(7), ROW));
+        writeToOne(() -> {
+            write(deletion);
+            fill("maps", "m", ROW);
+        });
+        List<long[]> seen = new ArrayList<>();
+        Query look = Query.of(ONE, "SELECT m[-1], collection_count(m) FROM maps" + ROW);
+        for (int i = 0; i < 400; i++) {
+            simulation.after(i * MILLI / 2, () -> cluster.ask(lacking, look, new Rows(seen)));
+        }
+
+        assertThat(read(writer, COUNT + " ORDER BY c DESC")).isEqualTo(counted(VALUES));
+
+        simulation.runFor(SECOND);
+        assertThat(seen)
+                .anyMatch(row -> row[1] > 1 && row[1] < VALUES)
+                .noneMatch(row -> row[0] == 7 && row[1] > 1);
+        assertThat(readAlone(lacking, COUNT)).isEqualTo(counted(VALUES));
+    }
+
+    @Test
+    void aNodeThatJoinsGetsLargeRows() {
+        requireJoinWithLargeRows();
+    }
+
+    private void requireJoinWithLargeRows() {
+        int partitions = 5;
+        for (int k = 0; k < partitions; k++) {
+            write("DELETE FROM maps WHERE k = " + k);
+            fill("maps", "m", " WHERE k = %d AND c = 1".formatted(k));
+        }
+        DataNode coming = cluster.add();
+        coming.follow(cluster.agreed.latest());
+        coming.start();
+
+        cluster.await("the node has joined", 60, coming::isServing);
+
+        assertThat(IntStream.range(0, partitions).filter(k -> cluster.replicas(k).contains(coming)))
+                .isNotEmpty()
+                .allSatisfy(k ->
+                        assertThat(
+                                        readAlone(
+                                                coming,
+                                                "SELECT collection_count(m) FROM maps WHERE k = "
+                                                        + k))
+                                .isEqualTo("[[30]]"));
+    }
+
+    private static String each(String format) {
+        return IntStream.range(0, VALUES)
+                .mapToObj(format::formatted)
+                .collect(Collectors.joining(", "));
+    }
+
+    /// A large one, which an [Answer] shows as the number.
+    private static String value(int number) {
+        return "0x%016x".formatted(number) + "ab".repeat(VALUE_BYTES - Long.BYTES);
+    }
+
+    private static String counted(int elements) {
+        return "[[1, %d, %d]]".formatted(Answer.NULL, elements);
+    }
+
+    private void fill(String table, String map, String where) {
+        for (int i = 0; i < VALUES; i++) {
+            write("UPDATE %s SET %s[%d] = %s%s".formatted(table, map, i, value(i), where));
+        }
+    }
+
+    private void fillCells(int first) {
+        for (int i = first; i < VALUES; i++) {
+            write("UPDATE wide SET b%d = %s WHERE k = 1".formatted(i, value(i)));
+        }
+    }
+
+    private void write(String statement) {
+        client.read(writer, Query.of(ONE, statement));
+        simulation.runFor(20 * MILLI); // for the other replicas
+    }
+
+    private void writeToOne(Runnable writes) {
+        cluster.setLostWrites(1);
+        writes.run();
+        cluster.setLostWrites(0);
+    }
+
+    private String read(DataNode coordinator, String select) {
+        return client.read(coordinator, Query.of(ALL, select)).toString();
+    }
+
+    private String readAlone(DataNode replica, String select) {
+        return client.read(replica, Query.of(ONE, select)).toString();
+    }
+
+    private record Rows(List<long[]> seen) implements Reply {
+        @Override
+        public void answered(Answer answer) {
+            seen.addAll(answer.rows());
+        }
+
+        @Override
+        public void failed(CqlException why) {
+            throw why;
+        }
+
+        @Override
+        public void lost() {
+            throw new AssertionError("A read is lost");
+        }
+    }
+}
