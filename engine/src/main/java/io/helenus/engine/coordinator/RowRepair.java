@@ -234,7 +234,7 @@ final class RowRepair {
 
         @Override
         public int hashCode() {
-            return Long.hashCode(timestamp);
+            return Arrays.hashCode(start);
         }
     }
 

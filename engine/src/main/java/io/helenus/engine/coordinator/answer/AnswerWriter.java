@@ -18,8 +18,8 @@ public final class AnswerWriter {
     /// Says that there is more than was written.
     public static final int CUT_SHORT = -1;
 
-    private final ByteWriter last = new ByteWriter(256);
-    private final ByteWriter row = new ByteWriter(256);
+    private final ByteWriter last = new ByteWriter(256); // key of the item before
+    private final ByteWriter row = new ByteWriter(256); // of its row; empty after a boundary
     private long deletedTo;
     private int deletionTime;
 
@@ -44,14 +44,16 @@ public final class AnswerWriter {
         }
         while (kind != Kind.END) {
             boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, rowLength(cursor, kind));
-            boolean mayEnd = rows > 0 && (isNewRow || kind == Kind.BOUNDARY);
-            if (mayEnd && (rows >= rowsMax || out.length() - lengthAt > bytesMax)) {
+            boolean mayEnd = last.length() > 0 && (isNewRow || kind == Kind.BOUNDARY);
+            if (mayEnd && (rows > 0 && rows >= rowsMax || out.length() - lengthAt > bytesMax)) {
                 break;
             }
             if (isNewRow) {
                 rows++;
                 row.clear();
                 row.writeBytes(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind));
+            } else if (kind == Kind.BOUNDARY) {
+                row.clear();
             }
             write(cursor, kind, out);
             kind = cursor.next();
@@ -63,8 +65,9 @@ public final class AnswerWriter {
             out.writeInt(0);
             return rows;
         }
-        if (reversed) { // before the row that was last
-            out.writeInt(row.length()).writeBytes(row.array(), 0, row.length());
+        if (reversed) { // before the row or boundary that was last
+            ByteWriter rest = row.length() > 0 ? row : last;
+            out.writeInt(rest.length()).writeBytes(rest.array(), 0, rest.length());
         } else {
             int rest = rowLength(cursor, kind);
             out.writeInt(rest).writeBytes(cursor.keyArray(), cursor.keyOffset(), rest);

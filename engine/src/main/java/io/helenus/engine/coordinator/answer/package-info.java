@@ -22,7 +22,7 @@
 /// | value        | varint n, n | of an entry, see [io.helenus.sstable.model]                            |
 ///
 /// A range that begins within a deletion says so with the first item. An answer that would become too long ends
-/// between two rows, and has no further sections then.
+/// before a row or a boundary, and has no further sections then.
 ///
 /// | digest       | type        | meaning                                                                |
 /// |--------------|-------------|------------------------------------------------------------------------|

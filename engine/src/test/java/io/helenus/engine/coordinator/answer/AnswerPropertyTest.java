@@ -117,8 +117,7 @@ class AnswerPropertyTest {
                 found.addAll(page);
                 break;
             }
-            // In reverse a page may have bounds of deletions behind its last row: they come again.
-            page.stream().filter(item -> !isLeft(item, rest, isReversed)).forEach(found::add);
+            found.addAll(page.subList(0, page.size() - 1));
             int before = left.size();
             left = left.stream().filter(item -> isLeft(item, rest, isReversed)).toList();
             assertThat(left).hasSizeLessThan(before);

@@ -60,6 +60,7 @@ final class DataCluster {
     private boolean hasLostRows;
     private double brokenConnections;
     private double lostWrites;
+    private int messageBytesMax = Integer.MAX_VALUE;
     private int requests;
     private @Nullable DataNode avoided;
     private @Nullable DataNode watched;
@@ -355,6 +356,15 @@ final class DataCluster {
     /// How often a replica never hears of a write, so that each has others than the next.
     void setLostWrites(double rate) {
         lostWrites = rate;
+    }
+
+    /// Larger messages are not sent.
+    void setMessageBytesMax(int bytes) {
+        messageBytesMax = bytes;
+    }
+
+    int messageBytesMax() {
+        return messageBytesMax;
     }
 
     boolean loses(Message message) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LargeRowsTest {
     private static final int VALUE_BYTES = 3_000;
     private static final int VALUES = 30;
+    private static final int MESSAGE_BYTES = 48 << 10;
     private static final String COLUMNS =
             "(k int, c int, v int, m map<int, blob>, s map<int, blob> static, PRIMARY KEY (k, c))";
     private static final String ROW = " WHERE k = 1 AND c = 1";
@@ -110,6 +111,27 @@ final class LargeRowsTest {
     @Test
     void aNodeThatJoinsGetsLargeRows() {
         requireJoinWithLargeRows();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", " ORDER BY c DESC"})
+    void deletionsOfRangesMayBeMoreThanAMessage(String order) {
+        cluster.setMessageBytesMax(MESSAGE_BYTES);
+        for (int i = 0; i < 2 * VALUES; i++) {
+            write("INSERT INTO ranges (k, c) VALUES (1, 0x%016x)".formatted(2 * i + 1));
+        }
+        writeToOne(() -> {
+            for (int i = 1; i < 2 * VALUES; i++) {
+                write(
+                        "DELETE FROM ranges WHERE k = 1 AND c > %s AND c < %s"
+                                .formatted(value(2 * i), value(2 * i + 1)));
+            }
+        });
+        String select = "SELECT c FROM ranges WHERE k = 1";
+
+        assertThat(read(lacking, select + order)).isEqualTo("[[1]]");
+
+        assertThat(readAlone(lacking, select)).isEqualTo("[[1]]");
     }
 
     private void requireJoinWithLargeRows() {

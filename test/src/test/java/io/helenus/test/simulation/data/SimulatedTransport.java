@@ -34,6 +34,13 @@ final class SimulatedTransport implements MessageTransport {
             drop(to, message, DropReason.EXPIRED);
             return;
         }
+        if (message.payloadBytes() > cluster.messageBytesMax()) {
+            String text =
+                    "a message of %d bytes, the limit is %d"
+                            .formatted(message.payloadBytes(), cluster.messageBytesMax());
+            process.later(0, () -> receiver().onDropped(to, message, DropReason.TOO_LARGE, text));
+            return;
+        }
         ByteBuffer payload = message.payload();
         byte[] bytes = new byte[payload.remaining()];
         payload.get(bytes);
