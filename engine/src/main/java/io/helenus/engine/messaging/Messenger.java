@@ -35,6 +35,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private final Timer timer;
     private final LongSupplier epoch;
     private final Predicate<Endpoint> members;
+    private final LogLimiter logged;
     private final AtomicLong lastId;
     private final PendingRequests pending;
     private final AtomicReferenceArray<@Nullable Registered> handlers =
@@ -71,6 +72,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         this.timer = timer;
         this.epoch = epoch;
         this.members = members;
+        logged = new LogLimiter(nanoTime);
         lastId = new AtomicLong(random.nextLong());
         pending = new PendingRequests(nanoTime, timer, this::timedOut);
     }
@@ -429,6 +431,11 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     public void onDropped(
             Endpoint to, Message message, MessageTransport.DropReason reason, String text) {
         counters.dropped(message.verb());
+        if (message.kind() == Message.Kind.RESPONSE
+                && reason == MessageTransport.DropReason.TOO_LARGE) {
+            failInstead(to, message, "the answer is too large to be sent: " + text);
+            return;
+        }
         if (message.kind() != Message.Kind.REQUEST || message.route() instanceof Route.PassedOn) {
             return; // nobody here waits for an answer
         }
@@ -438,6 +445,22 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             for (int i = 1; i <= onward.nodes().size(); i++) {
                 fail(pending.remove(message.id() + i), failure);
             }
+        }
+    }
+
+    /// Else the node that has asked would wait for its time-out, and never learn why.
+    private void failInstead(Endpoint to, Message response, String text) {
+        if (logged.permits(response.verb() + " " + to)) {
+            LOG.warn("{} of {} fails: {}", response.verb(), to, text);
+        }
+        if (!closed) {
+            send(
+                    to,
+                    response.verb(),
+                    Message.Kind.FAILURE,
+                    response.id(),
+                    response.deadlineNanos(),
+                    new RemoteFailure(RemoteFailure.FAILED, text).encode());
         }
     }
 

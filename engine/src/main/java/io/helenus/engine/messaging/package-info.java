@@ -58,6 +58,8 @@
 /// When a connection of the urgent lane has ended it is made again at once: if no process listens there any more, the
 /// receiver hears so, and gossip need not wait for a silence.
 ///
+/// A response that is larger than a message may be is replaced by a failure that has its size and the limit.
+///
 /// # Memory
 ///
 /// [io.helenus.engine.messaging.MessagingOptions] has the limits. What is queued and not yet taken by

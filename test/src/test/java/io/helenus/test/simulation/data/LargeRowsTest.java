@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.test.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,6 +133,20 @@ final class LargeRowsTest {
         assertThat(read(lacking, select + order)).isEqualTo("[[1]]");
 
         assertThat(readAlone(lacking, select)).isEqualTo("[[1]]");
+    }
+
+    @Test
+    void anAnswerThatCannotBeSentIsAFailureWithSizeAndLimit() {
+        cluster.setMessageBytesMax(MESSAGE_BYTES);
+        fillCells(0);
+
+        CqlException failure =
+                client.failure(writer, Query.of(ALL, "SELECT k FROM wide WHERE k = 1"));
+
+        assertThat(failure.code()).isEqualTo(ErrorCode.READ_FAILURE);
+        assertThat(failure)
+                .message()
+                .containsPattern("a message of 90\\d{3} bytes, the limit is " + MESSAGE_BYTES);
     }
 
     private void requireJoinWithLargeRows() {
