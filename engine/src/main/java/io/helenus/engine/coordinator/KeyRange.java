@@ -14,20 +14,42 @@ final class KeyRange {
     /// Of an index, which is asked for places instead of rows.
     final @Nullable IndexSearch search;
 
+    /// If it begins within a row, how many bytes of its start are the key of that row; else 0.
+    final int rowBytes;
+
     KeyRange(byte[] start, byte[] end, boolean reversed) {
         this(start, end, reversed, null);
     }
 
     KeyRange(byte[] start, byte[] end, boolean reversed, @Nullable IndexSearch search) {
+        this(start, end, reversed, search, 0);
+    }
+
+    KeyRange(
+            byte[] start,
+            byte[] end,
+            boolean reversed,
+            @Nullable IndexSearch search,
+            int rowBytes) {
         this.start = start;
         this.end = end;
         this.reversed = reversed;
         this.search = search;
+        this.rowBytes = rowBytes;
     }
 
     /// What is left behind a key in the direction of reading: from the key on or, in reverse, before it.
-    KeyRange rest(byte[] key) {
-        return reversed ? new KeyRange(start, key, true) : new KeyRange(key, end, false);
+    ///
+    /// @param rowBytes of the key, see [#rowBytes]
+    KeyRange rest(byte[] key, int rowBytes) {
+        return reversed
+                ? new KeyRange(start, key, true)
+                : new KeyRange(key, end, false, null, rowBytes);
+    }
+
+    /// The start, or the key of the row within which that is.
+    byte[] startOfRow() {
+        return rowBytes == 0 ? start : Arrays.copyOf(start, rowBytes);
     }
 
     /// Whether it may be more than a partition.

@@ -3,6 +3,7 @@ package io.helenus.engine.coordinator;
 import io.helenus.engine.coordinator.answer.ReplicaFormatException;
 import io.helenus.engine.index.IndexSearch;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,9 +21,11 @@ import java.util.UUID;
 /// | grace        | u32         | seconds; what was deleted longer ago is left out, unless now is 0 |
 /// | ranges       | …           | to the end, as follows                                           |
 /// | direction    | u8          | 0 ascending, 1 descending; 2 for places that an index names, see |
-/// |              |             | [io.helenus.engine.index.PlaceCursor]                            |
+/// |              |             | [io.helenus.engine.index.PlaceCursor]; 3 ascending from within a  |
+/// |              |             | row                                                              |
 /// | start        | varint n, n | first key                                                        |
 /// | end          | varint n, n | the key after the last                                           |
+/// | row          | u32         | with direction 3: bytes of the start that are the row's key      |
 /// | index        | u32         | with direction 2: its id in the table                            |
 /// | kind         | u8          | with direction 2: 0 a range of terms, 1 one term, 2 the nearest  |
 /// |              |             | vectors                                                          |
@@ -32,6 +35,7 @@ record RangeQuestion(
         UUID table, int rowsMax, int bytesMax, GracePeriod grace, List<KeyRange> ranges) {
     private static final int DESCENDING = 1;
     private static final int PLACES = 2;
+    private static final int WITHIN_ROW = 3;
     private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
     private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;
 
@@ -46,9 +50,12 @@ record RangeQuestion(
         out.writeInt((int) grace.nowSeconds()).writeInt(grace.graceSeconds());
         for (KeyRange range : ranges) {
             IndexSearch search = range.search;
-            out.writeByte(search != null ? PLACES : range.reversed ? DESCENDING : 0);
+            out.writeByte(direction(range));
             out.writeVarint(range.start.length).writeBytes(range.start);
             out.writeVarint(range.end.length).writeBytes(range.end);
+            if (range.rowBytes > 0) {
+                out.writeInt(range.rowBytes);
+            }
             if (search != null) {
                 out.writeInt(search.index()).writeByte(search.kind().ordinal());
                 out.writeVarint(search.from().length).writeBytes(search.from());
@@ -56,6 +63,16 @@ record RangeQuestion(
             }
         }
         return ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+
+    private static int direction(KeyRange range) {
+        if (range.search != null) {
+            return PLACES;
+        }
+        if (range.rowBytes > 0) {
+            return WITHIN_ROW;
+        }
+        return range.reversed ? DESCENDING : 0;
     }
 
     /// @throws ReplicaFormatException if this is none
@@ -74,9 +91,20 @@ record RangeQuestion(
             byte[] start = bytes(in);
             byte[] end = bytes(in);
             IndexSearch search = direction == PLACES ? search(in) : null;
-            ranges.add(new KeyRange(start, end, direction == DESCENDING, search));
+            int rowBytes = direction == WITHIN_ROW ? rowBytes(in, start) : 0;
+            ranges.add(new KeyRange(start, end, direction == DESCENDING, search, rowBytes));
         }
         return new RangeQuestion(table, rowsMax, bytesMax, grace, ranges);
+    }
+
+    private static int rowBytes(ByteBuffer in, byte[] start) {
+        int bytes = in.remaining() < Integer.BYTES ? 0 : in.getInt();
+        if (bytes <= 0 || bytes > start.length - RowKeys.COLUMN_ID_BYTES) {
+            throw new ReplicaFormatException(
+                    "A question begins at a key of %d bytes, in a row of %d"
+                            .formatted(start.length, bytes));
+        }
+        return bytes;
     }
 
     private static IndexSearch search(ByteBuffer in) {

@@ -12,8 +12,10 @@ import io.helenus.engine.tracing.Trace;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -32,12 +34,17 @@ final class RangeServer {
     /// What an answer is made with, by one thread at a time.
     private static final class Desk {
         final ReadContext context;
-        final AnswerWriter writer = new AnswerWriter();
+        final AnswerWriter writer;
 
-        Desk(ReadContext context) {
-            this.context = context;
+        Desk(StorageEngine storage) {
+            context = storage.newReadContext();
+            // What one write can make of a row is read at one moment.
+            writer = new AnswerWriter(Math.min(ANSWER_BYTES_MAX, storage.recordBytesMax()));
         }
     }
+
+    /// Less than the lowest limit that messages can have.
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
 
     private final StorageEngine storage;
     private final Executor readers;
@@ -91,7 +98,7 @@ final class RangeServer {
             throw new UnknownTableException(question.table());
         }
         Desk known = idle.poll();
-        Desk desk = known == null ? new Desk(storage.newReadContext()) : known;
+        Desk desk = known == null ? new Desk(storage) : known;
         try (ReadView view = table.read(desk.context)) {
             for (KeyRange range : question.ranges()) {
                 int left = question.bytesMax() - out.length();
@@ -132,17 +139,37 @@ final class RangeServer {
         if (search != null) {
             return places(view, range, search, mayWait);
         }
+        byte[] start = range.startOfRow();
         RowCursor all =
                 view.cursor(
-                        range.start,
+                        start,
                         0,
-                        range.start.length,
+                        start.length,
                         range.end,
                         0,
                         range.end.length,
                         range.reversed,
                         mode(range, mayWait));
+        if (range.rowBytes > 0) {
+            all = restOfRow(all, range);
+        }
         return grace.isEndless() ? all : new PurgingCursor(all, grace);
+    }
+
+    /// Goes to the start of a range by way of its row and of its column's header, so that what these delete is left out:
+    /// who asks is not told of deletions that are past their time. A merge that skips has its source look at the next item,
+    /// without showing it yet.
+    private static RowCursor restOfRow(RowCursor fromRow, KeyRange range) {
+        RowCursor rest = new MergeCursor().open(new RowCursor[] {fromRow}, 1, false);
+        try {
+            rest.skipTo(range.start, 0, range.rowBytes);
+            rest.skipTo(range.start, 0, range.rowBytes + RowKeys.COLUMN_ID_BYTES);
+            rest.skipTo(range.start, 0, range.start.length);
+        } catch (RuntimeException e) {
+            rest.close();
+            throw e;
+        }
+        return rest;
     }
 
     private static RowCursor places(

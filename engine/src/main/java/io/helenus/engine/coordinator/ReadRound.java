@@ -11,6 +11,7 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,16 @@ final class ReadRound implements LateAnswers.Question {
         Result {
             answers = List.copyOf(answers);
             from = List.copyOf(from);
+        }
+
+        /// If an answer to a range ends at a key within a row, how many bytes of it are the key of the row; else 0.
+        int rowBytesAt(int section, byte[] key) {
+            for (Answer answer : answers) {
+                if (answer.restRowBytes(section) > 0 && Arrays.equals(key, answer.rest(section))) {
+                    return answer.restRowBytes(section);
+                }
+            }
+            return 0;
         }
     }
 

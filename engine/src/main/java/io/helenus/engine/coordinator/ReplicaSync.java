@@ -119,18 +119,24 @@ public final class ReplicaSync {
         List<KeyRange> rest = new ArrayList<>();
         for (int i = 0; i < ranges.size(); i++) {
             KeyRange range = ranges.get(i);
-            byte[] from = null;
+            KeyRange left = null;
             for (Answer answer : result.answers()) {
-                byte[] each = i < answer.sections() ? answer.rest(i) : range.start;
-                if (each != null && (from == null || Arrays.compareUnsigned(each, from) < 0)) {
-                    from = each;
+                KeyRange each = i < answer.sections() ? rest(range, answer, i) : range;
+                if (each != null
+                        && (left == null || Arrays.compareUnsigned(each.start, left.start) < 0)) {
+                    left = each;
                 }
             }
-            if (from != null && !range.rest(from).isEmpty()) {
-                rest.add(range.rest(from));
+            if (left != null && !left.isEmpty()) {
+                rest.add(left);
             }
         }
         return rest;
+    }
+
+    private static @Nullable KeyRange rest(KeyRange range, Answer answer, int section) {
+        byte[] from = answer.rest(section);
+        return from == null ? null : range.rest(from, answer.restRowBytes(section));
     }
 
     private void tell(UUID table, List<RowRepair.Missing> missing) throws ReplicaSyncException {

@@ -120,7 +120,11 @@ final class RowRepair {
             sides.add(new Side(result.from().get(i), answers.get(i).open(section, reversed)));
             end = nearer(end, answers.get(i).rest(section));
         }
-        Deletions all = new Deletions(range);
+        byte[] deletionsEnd =
+                end == null
+                        ? (reversed ? range.start : range.end)
+                        : endOfRows(result, section, end);
+        Deletions all = new Deletions(range, deletionsEnd);
         try (MergeCursor merged = new MergeCursor().open(sources, sources.length, reversed)) {
             Kind kind = merged.next();
             all.begin(merged);
@@ -137,10 +141,10 @@ final class RowRepair {
                 kind = merged.next();
             }
         }
-        all.end(end);
+        all.end();
         for (int i = 0; i < sources.length; i++) {
             Side side = sides.get(i);
-            Deletions known = new Deletions(range);
+            Deletions known = new Deletions(range, deletionsEnd);
             known.read(answers.get(i).open(section, reversed), end);
             for (Deletion deletion : all.found) {
                 if (!known.found.contains(deletion)) {
@@ -149,6 +153,12 @@ final class RowRepair {
             }
             finish(side);
         }
+    }
+
+    /// Where answers end or, if that is within a row, behind it: a deletion of a range is of whole rows.
+    private static byte[] endOfRows(ReadRound.Result result, int section, byte[] end) {
+        int rowBytes = result.rowBytesAt(section, end);
+        return rowBytes == 0 ? end : SpreadRows.afterRow(Arrays.copyOf(end, rowBytes));
     }
 
     private byte @Nullable [] nearer(byte @Nullable [] end, byte @Nullable [] other) {
@@ -261,12 +271,15 @@ final class RowRepair {
     private final class Deletions {
         final Set<Deletion> found = new LinkedHashSet<>();
         private final KeyRange range;
+        private final byte[] until;
         private byte[] since = {};
         private long timestamp = RowCursor.NO_DELETION;
         private int time;
 
-        Deletions(KeyRange range) {
+        /// @param until up to where it was read, between rows
+        Deletions(KeyRange range, byte[] until) {
             this.range = range;
+            this.until = until;
         }
 
         void read(RowCursor cursor, byte @Nullable [] end) {
@@ -278,12 +291,12 @@ final class RowRepair {
                 }
                 kind = cursor.next();
             }
-            end(end);
+            end();
         }
 
         /// @param cursor at its first item
         void begin(RowCursor cursor) {
-            since = reversed ? range.end : range.start;
+            since = reversed ? range.end : range.startOfRow();
             timestamp = cursor.beforeTimestamp();
             time = cursor.beforeDeletionTime();
         }
@@ -301,8 +314,8 @@ final class RowRepair {
             time = cursor.afterDeletionTime();
         }
 
-        void end(byte @Nullable [] end) {
-            close(end != null ? end : reversed ? range.start : range.end);
+        void end() {
+            close(until);
         }
 
         private void close(byte[] to) {

@@ -59,6 +59,7 @@ final class SpreadPlaces implements RowCursor {
     private int section;
     private int sections;
     private byte @Nullable [] restAt; // behind which not all have answered
+    private int restRowBytes; // see KeyRange.rowBytes
     private RowCursor rows = new MergeCursor().open(NO_SOURCES, 0, false);
     private Kind kind = Kind.END;
     private boolean hasFarther;
@@ -98,7 +99,7 @@ final class SpreadPlaces implements RowCursor {
             }
             if (end != null) {
                 List<KeyRange> rest = new ArrayList<>(ranges.subList(section, ranges.size()));
-                rest.set(0, rest.getFirst().rest(end));
+                rest.set(0, rest.getFirst().rest(end, restRowBytes));
                 ask(rest);
             } else if (section + 1 < sections) {
                 open(section + 1);
@@ -146,6 +147,7 @@ final class SpreadPlaces implements RowCursor {
             sources[i] = answers.get(i).open(which, false);
             restAt = earlier(restAt, answers.get(i).rest(which));
         }
+        restRowBytes = restAt == null ? 0 : answered.rowBytesAt(which, restAt);
         rows =
                 sources.length == 1
                         ? sources[0]

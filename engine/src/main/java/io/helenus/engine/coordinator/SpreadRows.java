@@ -97,7 +97,8 @@ final class SpreadRows implements RowAccess {
         }
     }
 
-    private static byte[] afterRow(byte[] key) {
+    /// Where the keys begin that are behind a row and its elements.
+    static byte[] afterRow(byte[] key) {
         byte[] end = key.clone();
         end[end.length - 1]++;
         return end;
@@ -438,6 +439,7 @@ final class SpreadRows implements RowAccess {
         private ReplicaSet replicas;
         private RowCursor current;
         private byte @Nullable [] restAt; // behind which not all have answered
+        private int restRowBytes; // see KeyRange.rowBytes
         private final ByteWriter wanted = new ByteWriter(0);
         private boolean isSkipping;
         private Kind kind = Kind.END;
@@ -466,6 +468,7 @@ final class SpreadRows implements RowAccess {
                 byte[] rest = answers.get(i).rest(section);
                 if (rest != null && (restAt == null || isBefore(rest, 0, rest.length, restAt))) {
                     restAt = rest;
+                    restRowBytes = answers.get(i).restRowBytes(section);
                 }
             }
             return sources.length == 1
@@ -517,11 +520,8 @@ final class SpreadRows implements RowAccess {
         /// Asks for what comes behind a key, or behind what is skipped.
         private void goOn(byte[] end) {
             requireTime();
-            byte[] from = end;
-            if (isSkipping && isBefore(end, 0, end.length, wanted.toArray())) {
-                from = wanted.toArray();
-            }
-            range = range.rest(from);
+            boolean isSkipped = isSkipping && isBefore(end, 0, end.length, wanted.toArray());
+            range = isSkipped ? range.rest(wanted.toArray(), 0) : range.rest(end, restRowBytes);
             bytesMax = Math.min(ANSWER_BYTES_MAX, 2 * bytesMax);
             rowsMax = rowsMax > Integer.MAX_VALUE / 4 ? rowsMax : 4 * rowsMax;
             if (range.isEmpty()) {

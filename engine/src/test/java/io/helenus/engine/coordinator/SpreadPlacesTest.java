@@ -102,7 +102,7 @@ class SpreadPlacesTest {
         List<Answer> answers = new ArrayList<>();
         for (int replica = 0; replica < REPLICAS; replica++) {
             ByteWriter out = new ByteWriter(256);
-            AnswerWriter writer = new AnswerWriter();
+            AnswerWriter writer = new AnswerWriter(Integer.MAX_VALUE);
             for (KeyRange range : ranges) {
                 try (RowCursor cursor = source.open(replica, range)) {
                     int _ = writer.write(cursor, false, rowsMax, BYTES_MAX, out);

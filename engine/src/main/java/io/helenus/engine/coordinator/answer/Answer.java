@@ -23,7 +23,9 @@ public final class Answer {
                 throw new ReplicaFormatException(
                         "An answer has more than the %d sections asked for".formatted(ranges));
             }
-            at = part(part(at, limit), limit);
+            int restAt = part(at, limit);
+            at = part(restAt, limit);
+            checkRest(ByteWriter.getInt(array, restAt), at);
             found[++count] = at;
         }
         sections = Arrays.copyOf(found, count + 1);
@@ -38,6 +40,19 @@ public final class Answer {
                             .formatted(length, at, limit));
         }
         return at + Integer.BYTES + length;
+    }
+
+    private void checkRest(int length, int end) {
+        if (length == 0) {
+            return;
+        }
+        int keyBytes = length - Integer.BYTES;
+        int rowBytes = keyBytes > 0 ? ByteWriter.getInt(array, end - Integer.BYTES) : -1;
+        if (rowBytes < 0 || rowBytes >= keyBytes) {
+            throw new ReplicaFormatException(
+                    "An answer goes on at a key of %d bytes, in a row of %d"
+                            .formatted(keyBytes, rowBytes));
+        }
     }
 
     /// In bytes.
@@ -60,9 +75,13 @@ public final class Answer {
     public byte @Nullable [] rest(int section) {
         int at = part(sections[section], array.length);
         int length = ByteWriter.getInt(array, at);
-        return length == 0
-                ? null
-                : Arrays.copyOfRange(array, at + Integer.BYTES, at + Integer.BYTES + length);
+        return length == 0 ? null : Arrays.copyOfRange(array, at + Integer.BYTES, at + length);
+    }
+
+    /// If the [#rest] begins within a row, how many bytes of its key are the key of the row; else 0.
+    public int restRowBytes(int section) {
+        // Without a rest this is its length.
+        return ByteWriter.getInt(array, sections[section + 1] - Integer.BYTES);
     }
 
     /// Whether two answers to the same ranges are the same bytes.

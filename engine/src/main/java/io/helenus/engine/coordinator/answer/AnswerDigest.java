@@ -19,9 +19,11 @@ public final class AnswerDigest {
         Answer whole = new Answer(answer.array(), 0, answer.length(), ranges);
         for (int i = 0; i < whole.sections(); i++) {
             byte[] rest = whole.rest(i);
-            digest.writeInt(0).writeInt(rest == null ? 0 : rest.length);
-            if (rest != null) {
-                digest.writeBytes(rest);
+            digest.writeInt(0);
+            if (rest == null) {
+                digest.writeInt(0);
+            } else {
+                AnswerWriter.rest(rest, 0, rest.length, whole.restRowBytes(i), digest);
             }
         }
         return digest;

@@ -18,16 +18,26 @@ public final class AnswerWriter {
     /// Says that there is more than was written.
     public static final int CUT_SHORT = -1;
 
+    /// Instead of where a row begins: nothing is before it in the answer.
+    private static final int FIRST = -1;
+
+    private final int answerBytesMax;
     private final ByteWriter last = new ByteWriter(256); // key of the item before
     private final ByteWriter row = new ByteWriter(256); // of its row; empty after a boundary
     private long deletedTo;
     private int deletionTime;
+
+    /// @param answerBytesMax beyond which an answer is not made longer to finish a row
+    public AnswerWriter(int answerBytesMax) {
+        this.answerBytesMax = answerBytesMax;
+    }
 
     /// Writes a section with all that a cursor has, or as much as the limits allow.
     ///
     /// @param reversed direction of the cursor
     /// @param rowsMax after so many rows the answer is cut short
     /// @param bytesMax after so many bytes, too
+    /// @param out has the sections before this one
     /// @return how many rows there were, or [#CUT_SHORT]
     public int write(
             RowCursor cursor, boolean reversed, int rowsMax, int bytesMax, ByteWriter out) {
@@ -38,6 +48,7 @@ public final class AnswerWriter {
         deletedTo = RowCursor.NO_DELETION;
         deletionTime = 0;
         int rows = 0;
+        int rowAt = FIRST;
         Kind kind = cursor.next();
         if (cursor.beforeTimestamp() != RowCursor.NO_DELETION) {
             kind(BEGIN, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
@@ -45,34 +56,71 @@ public final class AnswerWriter {
         while (kind != Kind.END) {
             boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, rowLength(cursor, kind));
             boolean mayEnd = last.length() > 0 && (isNewRow || kind == Kind.BOUNDARY);
-            if (mayEnd && (rows > 0 && rows >= rowsMax || out.length() - lengthAt > bytesMax)) {
+            if (mayEnd && ((rows > 0 && rows >= rowsMax) || out.length() - lengthAt > bytesMax)) {
                 break;
             }
             if (isNewRow) {
                 rows++;
+                rowAt = lengthAt == 0 && last.length() == 0 ? FIRST : out.length();
                 row.clear();
                 row.writeBytes(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind));
             } else if (kind == Kind.BOUNDARY) {
                 row.clear();
             }
+            if (kind != Kind.BOUNDARY
+                    && cursor.keyLength() + cursor.valueLength() > answerBytesMax - out.length()) {
+                if (rowAt != FIRST) {
+                    out.setLength(rowAt);
+                    endItems(cursor, lengthAt, out);
+                    leaveRow(reversed, out);
+                    return CUT_SHORT;
+                }
+                if (!isNewRow && !reversed) {
+                    endItems(cursor, lengthAt, out);
+                    rest(
+                            cursor.keyArray(),
+                            cursor.keyOffset(),
+                            cursor.keyLength(),
+                            row.length(),
+                            out);
+                    return CUT_SHORT;
+                }
+            }
             write(cursor, kind, out);
             kind = cursor.next();
         }
         boolean isWhole = kind == Kind.END;
-        kind(END, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
-        out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
+        endItems(cursor, lengthAt, out);
         if (isWhole) {
             out.writeInt(0);
             return rows;
         }
         if (reversed) { // before the row or boundary that was last
-            ByteWriter rest = row.length() > 0 ? row : last;
-            out.writeInt(rest.length()).writeBytes(rest.array(), 0, rest.length());
+            ByteWriter key = row.length() > 0 ? row : last;
+            rest(key.array(), 0, key.length(), 0, out);
         } else {
-            int rest = rowLength(cursor, kind);
-            out.writeInt(rest).writeBytes(cursor.keyArray(), cursor.keyOffset(), rest);
+            rest(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind), 0, out);
         }
         return CUT_SHORT;
+    }
+
+    private void endItems(RowCursor cursor, int lengthAt, ByteWriter out) {
+        kind(END, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
+        out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
+    }
+
+    /// Leaves all of the row to the next answer, which may be able to hold it: a row that is read in parts may change
+    /// between them.
+    private void leaveRow(boolean reversed, ByteWriter out) {
+        if (reversed) {
+            row.array()[row.length() - 1]++; // behind its elements
+        }
+        rest(row.array(), 0, row.length(), 0, out);
+    }
+
+    /// @param rowBytes see [Answer#restRowBytes]
+    static void rest(byte[] key, int offset, int length, int rowBytes, ByteWriter out) {
+        out.writeInt(length + Integer.BYTES).writeBytes(key, offset, length).writeInt(rowBytes);
     }
 
     /// Writes a section that says nothing.
@@ -83,7 +131,7 @@ public final class AnswerWriter {
         out.writeInt(0);
         kind(END, RowCursor.NO_DELETION, 0, out);
         out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
-        out.writeInt(rest.length).writeBytes(rest);
+        rest(rest, 0, rest.length, 0, out);
     }
 
     /// Bytes of the key up to the end of its row's position.

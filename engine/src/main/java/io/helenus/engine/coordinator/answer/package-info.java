@@ -9,7 +9,8 @@
 /// | length       | u32         | of the items                                                           |
 /// | items        | …           | in the order of the range                                              |
 /// | rest         | u32 n, n    | empty if that was all; else the key at which the rest of the range     |
-/// |              |             | begins or, in reverse, before which                                    |
+/// |              |             | begins or, in reverse, before which; then a u32: if that is within a   |
+/// |              |             | row, how many of its bytes are the row's key, else 0                   |
 ///
 /// | item         | type        | present                                                                |
 /// |--------------|-------------|------------------------------------------------------------------------|
@@ -23,6 +24,11 @@
 ///
 /// A range that begins within a deletion says so with the first item. An answer that would become too long ends
 /// before a row or a boundary, and has no further sections then.
+///
+/// Only a row that is too long for an answer of its own is cut, before one of its elements or column headers. The deletions
+/// of the row and of the column are then in an earlier answer than elements of other replicas that they delete:
+/// [io.helenus.sstable.model.RowReader] applies them. In reverse they would come later, after a repair has passed these
+/// elements on, so a row is not cut there.
 ///
 /// | digest       | type        | meaning                                                                |
 /// |--------------|-------------|------------------------------------------------------------------------|

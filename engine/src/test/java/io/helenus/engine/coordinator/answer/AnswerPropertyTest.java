@@ -103,13 +103,13 @@ class AnswerPropertyTest {
         List<Item> left = isReversed ? reversed(forward) : forward;
         List<Item> all = left;
         List<Item> found = new ArrayList<>();
-        AnswerWriter writer = new AnswerWriter();
+        AnswerWriter writer = new AnswerWriter(random.nextInt(300));
         while (true) {
-            ByteWriter out = new ByteWriter().writeInt(7); // somebody else's
+            ByteWriter out = new ByteWriter();
             int rowsMax = 1 + random.nextInt(6);
             int bytesMax = random.nextInt(200);
             int rows = writer.write(new ScriptedCursor(left), isReversed, rowsMax, bytesMax, out);
-            Answer answer = new Answer(out.array(), 4, out.length() - 4, 1);
+            Answer answer = new Answer(out.array(), 0, out.length(), 1);
             List<Item> page = read(answer.open(0, isReversed));
             byte[] rest = answer.rest(0);
             assertThat(rest == null).isEqualTo(rows != AnswerWriter.CUT_SHORT);
@@ -117,6 +117,7 @@ class AnswerPropertyTest {
                 found.addAll(page);
                 break;
             }
+            assertThat(answer.restRowBytes(0)).isIn(0, rest.length - SUFFIX_BYTES);
             found.addAll(page.subList(0, page.size() - 1));
             int before = left.size();
             left = left.stream().filter(item -> isLeft(item, rest, isReversed)).toList();
@@ -134,7 +135,7 @@ class AnswerPropertyTest {
     void garbageIsRefused(@ForAll long seed) {
         Random random = new Random(seed);
         ByteWriter out = new ByteWriter();
-        AnswerWriter writer = new AnswerWriter();
+        AnswerWriter writer = new AnswerWriter(Integer.MAX_VALUE);
         int sections = 1 + random.nextInt(3);
         for (int i = 0; i < sections; i++) {
             int _ = writer.write(new ScriptedCursor(items(random)), false, 5, 1_000, out);

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class LargeRowsTest {
     private static final int VALUE_BYTES = 3_000;
     private static final int VALUES = 30;
-    private static final int MESSAGE_BYTES = 48 << 10;
+    private static final int MESSAGE_BYTES = 80 << 10;
     private static final String COLUMNS =
             "(k int, c int, v int, m map<int, blob>, s map<int, blob> static, PRIMARY KEY (k, c))";
     private static final String ROW = " WHERE k = 1 AND c = 1";
@@ -38,7 +38,6 @@ final class LargeRowsTest {
                     SyncMode.PERIODIC,
                     List.of(
                             "CREATE TABLE maps " + COLUMNS,
-                            "CREATE INDEX ON maps (v)",
                             "CREATE TABLE brief " + COLUMNS + " WITH gc_grace_seconds = 0",
                             "CREATE TABLE wide (k int PRIMARY KEY, %s)".formatted(each("b%d blob")),
                             "CREATE TABLE ranges (k int, c blob, PRIMARY KEY (k, c))"));
@@ -133,6 +132,62 @@ final class LargeRowsTest {
         assertThat(read(lacking, select + order)).isEqualTo("[[1]]");
 
         assertThat(readAlone(lacking, select)).isEqualTo("[[1]]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "WHERE k = 1",
+                "WHERE k = 1 AND c IN (0, 1, 2)",
+                "WHERE v >= 0 ALLOW FILTERING",
+                ""
+            })
+    void collectionsMayBeMoreThanAMessage(String where) {
+        cluster.setMessageBytesMax(MESSAGE_BYTES);
+        write("UPDATE maps SET m[99] = %s%s".formatted(value(7), ROW));
+        writeToOne(() -> {
+            write("DELETE FROM maps WHERE k = 1");
+            for (int c = 0; c < 3; c++) {
+                write("INSERT INTO maps (k, c, v) VALUES (1, %d, 5)".formatted(c));
+            }
+            fill("maps", "m", ROW);
+            fill("maps", "s", " WHERE k = 1");
+        });
+        String select = "SELECT c, collection_count(m), collection_count(s) FROM maps ";
+        String all = "[[0, %d, 30], [1, 30, 30], [2, %1$d, 30]]".formatted(Answer.NULL);
+
+        assertThat(read(lacking, select + where)).isEqualTo(all);
+
+        assertThat(readAlone(lacking, select + "WHERE k = 1")).isEqualTo(all);
+    }
+
+    @Test
+    void aNodeThatJoinsGetsRowsThatAreMoreThanAMessage() {
+        cluster.setMessageBytesMax(MESSAGE_BYTES);
+        requireJoinWithLargeRows();
+    }
+
+    /// Answers leave out deletions that are past their time, so the replica has to apply them in each part of the row.
+    @ParameterizedTest
+    @ValueSource(strings = {"DELETE m FROM brief", "DELETE FROM brief"})
+    void whatIsDeletedStaysSoInTheRestOfARow(String deletion) {
+        cluster.setMessageBytesMax(MESSAGE_BYTES);
+        write("UPDATE brief SET m[99] = %s%s".formatted(value(7), ROW));
+        write(deletion + ROW);
+        fill("brief", "m", ROW);
+        simulation.runFor(2 * SECOND);
+
+        assertThat(read(writer, "SELECT collection_count(m) FROM brief" + ROW)).isEqualTo("[[30]]");
+    }
+
+    @Test
+    void aConditionMayBeAboutARowThatIsMoreThanAMessage() {
+        cluster.setMessageBytesMax(MESSAGE_BYTES);
+        fill("maps", "m", ROW);
+
+        String update = "UPDATE maps SET v = 1%s IF m[29] = %s".formatted(ROW, value(29));
+
+        assertThat(client.read(writer, Query.of(ALL, update)).isApplied()).isTrue();
     }
 
     @Test
