@@ -1,6 +1,7 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.engine.coordinator.answer.AnswerWriter;
+import io.helenus.engine.coordinator.answer.ReversePurge;
 import io.helenus.engine.index.IndexSearch;
 import io.helenus.engine.index.PlaceCursor;
 import io.helenus.engine.index.Places;
@@ -153,7 +154,10 @@ final class RangeServer {
         if (range.rowBytes > 0) {
             all = restOfRow(all, range);
         }
-        return grace.isEndless() ? all : new PurgingCursor(all, grace);
+        if (grace.isEndless()) {
+            return all;
+        }
+        return range.reversed ? ReversePurge.of(all, grace) : new PurgingCursor(all, grace);
     }
 
     /// Goes to the start of a range by way of its row and of its column's header, so that what these delete is left out:

@@ -23,7 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class PurgedDeletionTest {
     private static final int GRACE_SECONDS = 20;
     private static final String TABLE =
-            "CREATE TABLE d (k int, c int, v int, PRIMARY KEY (k, c)) WITH gc_grace_seconds = "
+            "CREATE TABLE d (k int, c int, v int, m map<int, int>, PRIMARY KEY (k, c))"
+                    + " WITH gc_grace_seconds = "
                     + GRACE_SECONDS;
 
     private final Simulation simulation = new Simulation(5, true);
@@ -64,6 +65,41 @@ final class PurgedDeletionTest {
         assertThat(client.read(Query.of(ALL, "SELECT * FROM d WHERE k = ?", 1)).rows()).isEmpty();
 
         assertThat(hasNothing(away)).isFalse();
+    }
+
+    /// In reverse a replica comes to elements before it comes to the deletion of their collection or row.
+    @ParameterizedTest
+    @ValueSource(strings = {"DELETE m FROM d", "DELETE FROM d"})
+    void whatTheyHaveDeletedStaysSoInReverse(String deletion) {
+        cluster.nodes.forEach(DataNode::start);
+        cluster.await("all nodes see each other", 60, cluster::isWhole);
+        String row = " WHERE k = 1 AND c = 1";
+        client.read(Query.of(ALL, "UPDATE d SET m[1] = 1" + row).at(1));
+        client.read(Query.of(ALL, deletion + row).at(2));
+        client.read(Query.of(ALL, "UPDATE d SET m[2] = 2" + row).at(3));
+        simulation.runFor((GRACE_SECONDS + 2) * SECOND);
+
+        assertThat(
+                        client.read(
+                                Query.of(
+                                        ALL,
+                                        "SELECT collection_count(m) FROM d WHERE k = 1 ORDER BY c DESC")))
+                .hasToString("[[1]]");
+    }
+
+    @Test
+    void aReadInReverseDoesNotPassThemOnEither() {
+        DataNode away = start();
+        client.read(
+                cluster.replicas(1).getFirst(),
+                Query.of(QUORUM, "DELETE FROM d WHERE k = ? AND c = 1", 1));
+        simulation.runFor((GRACE_SECONDS + 2) * SECOND);
+        cluster.network.healAll();
+        cluster.await("all nodes see each other", 60, cluster::isWhole);
+
+        client.read(Query.of(ALL, "SELECT * FROM d WHERE k = ? ORDER BY c DESC", 1));
+
+        assertThat(hasNothing(away)).isTrue();
     }
 
     /// @return a replica of partition 1 that nobody reaches
