@@ -96,6 +96,9 @@ final class ReadRound implements LateAnswers.Question {
         }
         for (int i = 0; i < wanted; i++) {
             if (!askNext(null, begunNanos)) {
+                if (hasFailures()) {
+                    return; // one has failed at once, and the last was asked in its place
+                }
                 throw KeyspaceReplicas.unavailable(level, required, required - wanted + i);
             }
         }
@@ -104,6 +107,10 @@ final class ReadRound implements LateAnswers.Question {
         } else if (retryNanos != RetryDelay.NEVER && required < replicas.size()) {
             watch = calls.lateAnswers().watch(this, begunNanos, retryNanos);
         }
+    }
+
+    private synchronized boolean hasFailures() {
+        return !failures.isEmpty();
     }
 
     ReplicaSet replicas() {
