@@ -13,14 +13,12 @@ import org.jspecify.annotations.Nullable;
 ///
 /// One thread at a time takes steps; [#wake] is for any.
 final class Steps implements Waiting {
-    private static final BooleanSupplier AT_ONCE = () -> true;
-
     private final @Nullable Executor loop;
     private final Consumer<RuntimeException> failed;
     private final Runnable look = this::look;
     private volatile @Nullable Wakeup thread; // null while the loop has the request
     private boolean hasLeftLoop; // of the loop
-    private BooleanSupplier awaited = AT_ONCE;
+    private BooleanSupplier awaited = () -> true;
     private @Nullable Runnable next;
 
     /// @param loop that runs the caller; null if the caller's thread is to wait
@@ -41,7 +39,7 @@ final class Steps implements Waiting {
     }
 
     void then(Runnable step) {
-        when(AT_ONCE, step);
+        when(() -> true, step);
     }
 
     /// @param done brought about by others, each of whom then calls [#wake]

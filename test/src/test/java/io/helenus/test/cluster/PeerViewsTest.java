@@ -82,9 +82,9 @@ final class PeerViewsTest {
         long estimated = 0;
         for (int node = 0; node < NODES; node++) {
             String query =
-                    "SELECT sum(partitions_count) FROM system.size_estimates WHERE keyspace_name = '%s'";
-            estimated +=
-                    clients.execute(node, query.formatted(keyspace)).all().getFirst().getLong(0);
+                    "SELECT sum(partitions_count) FROM system.size_estimates WHERE keyspace_name = '%s'"
+                            .formatted(keyspace);
+            estimated += clients.execute(node, query).all().getFirst().getLong(0);
         }
 
         assertThat(estimated).isCloseTo(partitions, withinPercentage(10));

@@ -66,11 +66,13 @@ public final class GuardedCollections {
         return self.offer(element);
     }
 
+    @SuppressWarnings("NullAway") // a linked list takes nulls
     public static void addFirst(Deque<@Nullable Object> self, @Nullable Object element) {
         payPlace(self);
         self.addFirst(element);
     }
 
+    @SuppressWarnings("NullAway") // a linked list takes nulls
     public static void addLast(Deque<@Nullable Object> self, @Nullable Object element) {
         payPlace(self);
         self.addLast(element);
