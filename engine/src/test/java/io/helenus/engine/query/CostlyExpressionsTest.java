@@ -87,6 +87,20 @@ class CostlyExpressionsTest {
                 .doesNotContain(element(300));
     }
 
+    @Test
+    void oneStoredValueMayBeLargerThanTheLimit() {
+        String mib = "x".repeat(1 << 20);
+        for (int i = 0; i < 33; i++) {
+            client.run("UPDATE ks.t SET m[%d] = '%s' WHERE k = 3".formatted(i, mib));
+        }
+
+        assertThat(
+                        client.query("SELECT collection_count(m) FROM ks.t WHERE k = 3")
+                                .lines()
+                                .getLast())
+                .endsWith("33");
+    }
+
     static Stream<String> sixty() {
         return Stream.of(
                 times(TERMS, "1", " + "),

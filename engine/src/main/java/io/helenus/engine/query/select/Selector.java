@@ -71,8 +71,8 @@ public abstract class Selector {
             int at = out.length();
             items.get(i).write(row, scratch, out);
             if (out.length() - start > Evaluation.COMPUTED_BYTES_MAX && !isStoredOnce(items, i)) {
-                added += out.length() - at;
                 Evaluation.requireRoom(added);
+                added += out.length() - at;
             }
         }
     }

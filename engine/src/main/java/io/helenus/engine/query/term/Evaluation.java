@@ -86,11 +86,11 @@ public final class Evaluation {
     /// Notes a value that something is about to be computed from.
     ///
     /// @return what to [#release] afterwards
-    /// @throws CqlException if that is too much, with all that was computed before
+    /// @throws CqlException if those before it are too much: one value may be as large as it is stored
     public int hold(Slice value) {
         int bytes = Math.max(0, value.length());
-        heldBytes += bytes;
         requireRoom(Math.max(heldBytes, arena.length()));
+        heldBytes += bytes;
         return bytes;
     }
 
