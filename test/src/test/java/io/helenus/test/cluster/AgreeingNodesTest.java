@@ -257,7 +257,7 @@ final class AgreeingNodesTest {
     void theAddressOfANodeThatIsDownIsStillItsOwn() throws Exception {
         GossipingNode one = start(1);
         GossipingNode two = start(2, 1);
-        one.awaitNews("up " + address(2));
+        two.awaitBothLive(one);
         stop(two);
         one.awaitNews("down " + address(2) + " SHUT_DOWN");
         assertThatThrownBy(() -> startIn(directory.resolve("new"), 2, Clock.systemUTC(), 1))
@@ -273,7 +273,7 @@ final class AgreeingNodesTest {
         GossipingNode two = start(2, 1);
         ClusterNode before = one.state().node(address(2));
         assertThat(before).isNotNull();
-        one.awaitNews("up " + address(2));
+        two.awaitBothLive(one);
         stop(two);
         one.awaitNews("down " + address(2) + " SHUT_DOWN");
         GossipingNode moved = startIn(directory.resolve("2"), 4, Clock.systemUTC(), 1);
@@ -326,7 +326,7 @@ final class AgreeingNodesTest {
         stop(two);
         assertThatThrownBy(() -> start(2, 1)).hasMessageContaining("needs an empty directory");
 
-        one.awaitNews("up " + address(3));
+        three.awaitBothLive(one);
         stop(three);
         one.awaitNews("down " + address(3) + " SHUT_DOWN");
         assertThat(remove(one, third)).contains("removed");
@@ -350,7 +350,7 @@ final class AgreeingNodesTest {
         GossipingNode two = start(2, 1);
         UUID second = two.cluster().hostId();
         var _ = one.await("two members", state -> isWhole(state, 2));
-        one.awaitNews("up " + address(2));
+        two.awaitBothLive(one);
         stop(two);
         one.awaitNews("down " + address(2) + " SHUT_DOWN");
         assertThat(remove(one, second))

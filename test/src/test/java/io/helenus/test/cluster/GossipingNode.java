@@ -284,6 +284,12 @@ final class GossipingNode implements AutoCloseable {
         }
     }
 
+    /// Before this node ends: it says so only to those that it takes for up, and only who takes it for up has news then.
+    void awaitBothLive(GossipingNode other) throws InterruptedException {
+        awaitLive(other.address());
+        other.awaitLive(address());
+    }
+
     private String poll(String expected) throws InterruptedException {
         String next = news.poll(WAIT_SECONDS, TimeUnit.SECONDS);
         if (next == null) {

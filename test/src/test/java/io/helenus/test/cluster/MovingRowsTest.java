@@ -127,7 +127,8 @@ final class MovingRowsTest {
                 .hasMessageContaining("replication factor in keyspace ks (RF = 3, N = 3)");
 
         UUID third = three.cluster().hostId();
-        one.awaitNews("up " + addresses.get(2));
+        three.awaitBothLive(one);
+        three.awaitBothLive(four);
         stop(three);
         one.awaitNews("down " + addresses.get(2) + " SHUT_DOWN");
         four.awaitNews("down " + addresses.get(2) + " SHUT_DOWN");
