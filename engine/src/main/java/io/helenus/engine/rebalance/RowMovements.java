@@ -2,6 +2,7 @@ package io.helenus.engine.rebalance;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.ReplicaSync;
 import io.helenus.engine.messaging.Message;
@@ -121,6 +122,9 @@ public final class RowMovements {
         ClusterNode node = state.node(subject);
         if (node == null) {
             return new FetchReport(false, 0, 0, 0, "The cluster has no node " + subject);
+        }
+        if (node.state() != NodeState.JOINING && node.state() != NodeState.LEAVING) {
+            return new FetchReport(false, 0, 0, 0, ""); // the question is late: the rows have moved
         }
         if (latest != null) {
             latest.stop();

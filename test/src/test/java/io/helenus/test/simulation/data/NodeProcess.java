@@ -87,7 +87,10 @@ final class NodeProcess {
         simulation = cluster.simulation;
         random = new SplittableRandom(simulation.random.nextLong());
         transport = new SimulatedTransport(cluster, this);
-        threads = new VirtualThreads(turn -> later(simulation.between(0, TURN_NANOS_MAX), turn));
+        threads =
+                new VirtualThreads(
+                        turn -> later(simulation.between(0, TURN_NANOS_MAX), turn),
+                        e -> later(0, () -> fail("a thread meets a mistake", e)));
         storage = new NodeStorage(this, cluster, random);
     }
 

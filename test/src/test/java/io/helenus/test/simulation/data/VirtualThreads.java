@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 
 /// Gives each task a virtual thread that runs only where and when an executor runs it: so requests that wait take turns
 /// with all else on one thread, in an order that does not depend on the machine.
@@ -15,10 +16,13 @@ final class VirtualThreads implements Executor {
     private static final Constructor<?> BUILDER = builder();
 
     private final ThreadFactory threads;
+    private final Consumer<RuntimeException> failed;
     private final Set<Thread> running = new LinkedHashSet<>();
 
     /// @param scheduler runs what threads do between two waits
-    VirtualThreads(Executor scheduler) {
+    /// @param failed hears what a task has thrown
+    VirtualThreads(Executor scheduler, Consumer<RuntimeException> failed) {
+        this.failed = failed;
         try {
             threads = ((Thread.Builder.OfVirtual) BUILDER.newInstance(scheduler)).factory();
         } catch (ReflectiveOperationException e) {
@@ -45,6 +49,8 @@ final class VirtualThreads implements Executor {
                 threads.newThread(() -> {
                     try {
                         task.run();
+                    } catch (RuntimeException e) {
+                        failed.accept(e);
                     } finally {
                         running.remove(Thread.currentThread());
                     }
