@@ -199,11 +199,13 @@ record PlantedMistake(
                         "cluster/MembershipChange.java",
                         "return known != null && known.isStillOf(state)",
                         "return known == null || known.isStillOf(state)"),
-                ofMoves(
+                new PlantedMistake(
                         "a node leaves with what it keeps for others",
                         "coordinator/Handover.java",
                         "batchlog.leave();\n        hints.leave();\n        look();",
-                        "boolean _ = end.complete(null);"));
+                        "boolean _ = end.complete(null);",
+                        1_000,
+                        StoryKind.MOVES));
     }
 
     private static PlantedMistake ofRelocations(
