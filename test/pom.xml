@@ -16,8 +16,6 @@
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <!-- Virtual threads of simulated nodes that have crashed wait for ever, and are not to be kept. -->
     <test.flags>-Djdk.trackAllThreads=false</test.flags>
-    <!-- Many of these tests wait: for nodes to find out that another one died, or for programs to start. -->
-    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>
@@ -94,4 +92,18 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- With several forks Surefire loads the test classes in Maven's own JVM, so that must be a JDK 25. -->
+      <id>jdk25</id>
+      <activation>
+        <jdk>[25,26)</jdk>
+      </activation>
+      <properties>
+        <!-- Many of these tests wait: for failure detection, or for processes to start. -->
+        <test.forks>3</test.forks>
+      </properties>
+    </profile>
+  </profiles>
 </project>
