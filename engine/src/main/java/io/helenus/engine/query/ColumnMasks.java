@@ -63,7 +63,7 @@ final class ColumnMasks {
             throw CqlException.invalid(
                     "Aggregate function " + text + " cannot be used for masking table columns");
         }
-        TypeResolver types = new TypeNames(keyspace)::resolve;
+        TypeResolver types = new TypeNames(keyspace)::resolveStored;
         ScalarFunction function =
                 functions.resolve(call, of.type(), new MaskedTypes(types, functions, of.type()));
         boolean isOfUser = function instanceof UserFunction;

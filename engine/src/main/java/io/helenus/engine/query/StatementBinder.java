@@ -1,5 +1,7 @@
 package io.helenus.engine.query;
 
+import java.util.HashMap;
+import java.util.Map;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.cql.ast.AuthStatement;
@@ -49,6 +51,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Text to bound statement: parses, and binds to one schema. Immutable; any thread.
 final class StatementBinder {
+    /// By keyspace. The statements of a batch share them, and so their limits.
+    private final Map<String, TypeNames> typeNames = new HashMap<>();
+
     private final Schema schema;
     private final Tables tables;
     private final @Nullable String currentKeyspace;
@@ -273,7 +278,7 @@ final class StatementBinder {
                 throw CqlException.invalid("Unknown type " + name);
             };
         }
-        return new TypeNames(keyspace)::resolve;
+        return typeNames.computeIfAbsent(keyspace.name(), _ -> new TypeNames(keyspace))::resolve;
     }
 
     private TableSchema table(QualifiedName name) {

@@ -1,5 +1,8 @@
 package io.helenus.engine.schema;
 
+import java.util.IdentityHashMap;
+import java.util.Collections;
+import java.util.Set;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.types.CqlType;
@@ -20,14 +23,29 @@ import java.util.stream.Collectors;
 /// Types as written in a statement → types, by Cassandra's rules of nesting and freezing.
 public final class TypeNames {
     private final KeyspaceSchema keyspace;
+    private final TypeLimits limits = new TypeLimits();
 
+    /// Type inference resolves one occurrence many times; it counts toward the limits once.
+    private final Set<TypeName> counted = Collections.newSetFromMap(new IdentityHashMap<>(2));
+
+    /// One instance serves one statement, on one thread.
+    ///
     /// @param keyspace whose user types the statement may use
     public TypeNames(KeyspaceSchema keyspace) {
         this.keyspace = keyspace;
     }
 
-    /// @throws CqlException if it is no type that may stand in a definition
+    /// @throws CqlException if it is no type that may stand in a definition, or exceeds the [TypeLimits]
     public CqlType resolve(TypeName name) {
+        CqlType type = resolveStored(name);
+        if (!(type instanceof NativeType) && counted.add(name)) {
+            limits.add(type);
+        }
+        return type;
+    }
+
+    /// As [#resolve] without the limits, for names that refer to what the schema has already.
+    public CqlType resolveStored(TypeName name) {
         return switch (name) {
             case TypeName.Native(var type) -> ofNative(type);
             case TypeName.ListOf list -> collection(list, list.element(), list.element(), false);
@@ -61,7 +79,7 @@ public final class TypeNames {
             case TypeName.ListOf list -> collection(list, list.element(), list.element(), true);
             case TypeName.SetOf set -> collection(set, set.element(), set.element(), true);
             case TypeName.MapOf map -> collection(map, map.key(), map.value(), true);
-            default -> resolve(inner).freeze();
+            default -> resolveStored(inner).freeze();
         };
     }
 
@@ -76,7 +94,7 @@ public final class TypeNames {
             requireFrozen(isMap ? List.of(key, value) : List.of(value), shown);
         }
         UnaryOperator<TypeName> nested = frozen ? TypeNames::freeze : UnaryOperator.identity();
-        CqlType valueType = resolve(nested.apply(value));
+        CqlType valueType = resolveStored(nested.apply(value));
         if (name instanceof TypeName.ListOf) {
             return new ListType(valueType, frozen);
         }
@@ -88,7 +106,7 @@ public final class TypeNames {
                             : "Durations are not allowed inside sets: " + shown);
         }
         return isMap
-                ? new MapType(resolve(nested.apply(key)), valueType, frozen)
+                ? new MapType(resolveStored(nested.apply(key)), valueType, frozen)
                 : new SetType(valueType, frozen);
     }
 
@@ -121,7 +139,7 @@ public final class TypeNames {
             throw CqlException.invalid("Counters are not allowed inside tuples");
         }
         return new TupleType(
-                tuple.elements().stream().map(TypeNames::freeze).map(this::resolve).toList());
+                tuple.elements().stream().map(TypeNames::freeze).map(this::resolveStored).toList());
     }
 
     private CqlType vector(TypeName element, int dimensions) {
@@ -133,7 +151,7 @@ public final class TypeNames {
             throw CqlException.invalid("Counters are not allowed inside vectors");
         }
         boolean isNested = parts(element).stream().anyMatch(part -> !freeze(part).equals(part));
-        return new VectorType(resolve(isNested ? freeze(element) : element), dimensions);
+        return new VectorType(resolveStored(isNested ? freeze(element) : element), dimensions);
     }
 
     private CqlType custom(String className) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.function;
 
+import java.util.function.Supplier;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.Evaluation;
 import io.helenus.engine.query.term.Slice;
@@ -45,9 +46,9 @@ public final class MaskFunctions {
                         List.of(Parameter.ANY),
                         0,
                         (name, types, _) -> {
-                            byte[] value = MaskedValue.of(types.getFirst());
+                            Supplier<byte[]> value = MaskedValue.supplier(types.getFirst());
                             return new Mask(
-                                    name, types, types.getFirst(), (_, _, out) -> out.set(value));
+                                    name, types, types.getFirst(), (_, _, out) -> out.set(value.get()));
                         }));
         table.add(
                 "mask_replace",

@@ -1,5 +1,8 @@
 package io.helenus.engine.query.function;
 
+import io.helenus.engine.types.TypeSize;
+import io.helenus.engine.schema.TypeLimits;
+import java.util.function.Supplier;
 import io.helenus.engine.query.term.TimeUuids;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.CqlType;
@@ -11,12 +14,26 @@ import java.nio.charset.StandardCharsets;
 
 /// What `mask_default` shows of each type: `****`, 0, 1970, nothing.
 final class MaskedValue {
+    private static final int CACHED_BYTES_MAX = 256;
     private static final int DAY_1970 = 1 << 31;
     private static final long LEAST_LOW = 0x8080808080808080L;
 
     private MaskedValue() {}
 
-    static byte[] of(CqlType type) {
+    /// A small value is computed once. A large one is computed at each call, where the limit on computed values
+    /// applies, and a column that an earlier release accepted with too large a type is refused only then.
+    static Supplier<byte[]> supplier(CqlType type) {
+        if (new TypeSize.Meter().of(type).valueBytes() <= CACHED_BYTES_MAX) {
+            byte[] value = of(type);
+            return () -> value;
+        }
+        return () -> {
+            new TypeLimits().require(type);
+            return of(type);
+        };
+    }
+
+    private static byte[] of(CqlType type) {
         ByteWriter out = new ByteWriter();
         write(type, out);
         return out.toArray();

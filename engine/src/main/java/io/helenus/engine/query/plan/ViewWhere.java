@@ -61,7 +61,7 @@ public final class ViewWhere implements ViewSupport {
         KeyspaceSchema keyspace = Objects.requireNonNull(schema.keyspace(base.keyspace()));
         TermBinder terms =
                 new TermBinder(
-                        new TypeNames(keyspace)::resolve,
+                        new TypeNames(keyspace)::resolveStored,
                         new Functions(
                                 List.of(), new UserFunctions(schema, keyspace.name(), functions)),
                         new Markers(List.of(), base.partitionKey().size()));

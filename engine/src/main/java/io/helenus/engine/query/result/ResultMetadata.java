@@ -1,5 +1,6 @@
 package io.helenus.engine.query.result;
 
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.CustomType;
@@ -30,6 +31,9 @@ public final class ResultMetadata {
     private static final int[] NO_KEY = {};
 
     private static final int VERSION_MAX = 5;
+
+    /// Every column repeats its whole type, however often a statement selects the same one.
+    private static final int SPECS_BYTES_MAX = 8 << 20;
 
     private final List<ColumnSpec> columns;
     private final boolean globalTable;
@@ -132,6 +136,7 @@ public final class ResultMetadata {
 
     private static void writeSpecs(
             ByteWriter out, List<ColumnSpec> columns, boolean oneTable, int protocolVersion) {
+        int start = out.length();
         if (oneTable) {
             writeString(out, columns.getFirst().keyspace());
             writeString(out, columns.getFirst().table());
@@ -143,6 +148,11 @@ public final class ResultMetadata {
             }
             writeString(out, column.name());
             writeType(out, column.type(), protocolVersion);
+            if (out.length() - start > SPECS_BYTES_MAX) {
+                throw CqlException.invalid(
+                        "The names and types of the statement's %d columns or bind markers take more than the limit of %d bytes"
+                                .formatted(columns.size(), SPECS_BYTES_MAX));
+            }
         }
     }
 
@@ -184,8 +194,8 @@ public final class ResultMetadata {
     public static void writeString(ByteWriter out, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
-            throw new IllegalArgumentException(
-                    "String of %d bytes, limit is 65535".formatted(bytes.length));
+            throw CqlException.invalid(
+                    "A name or type name takes %d bytes; the native protocol's limit is 65535".formatted(bytes.length));
         }
         out.writeShort(bytes.length).writeBytes(bytes);
     }

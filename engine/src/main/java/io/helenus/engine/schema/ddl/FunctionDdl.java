@@ -165,7 +165,7 @@ final class FunctionDdl {
         if (types != null) {
             types.forEach(type -> requireNotFrozen("Argument", type));
             TypeNames known = new TypeNames(keyspace);
-            return FunctionSignature.of(name, types.stream().map(known::resolve).toList());
+            return FunctionSignature.of(name, types.stream().map(known::resolveStored).toList());
         }
         List<FunctionSchema> functions = catalog.functionsNamed(name);
         List<AggregateSchema> aggregates = catalog.aggregatesNamed(name);

@@ -1,5 +1,7 @@
 package io.helenus.engine.schema.ddl;
 
+import java.util.Objects;
+import io.helenus.engine.schema.TypeLimits;
 import io.helenus.cql.ast.FieldDefinition;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Rename;
@@ -73,13 +75,15 @@ final class TypeDdl {
         }
         create.fields().forEach(field -> checkFieldType(field.type()));
         TypeNames types = new TypeNames(keyspace);
-        return new SchemaTransformation.CreateType(
+        UserType type =
                 new UserType(
                         keyspaceName,
                         name,
                         create.fields().stream().map(field -> field.name().text()).toList(),
                         create.fields().stream().map(field -> types.resolve(field.type())).toList(),
-                        false));
+                        false);
+        new TypeLimits().require(type);
+        return new SchemaTransformation.CreateType(type);
     }
 
     private static void checkFieldType(TypeName type) {
@@ -106,12 +110,16 @@ final class TypeDdl {
             }
             throw CqlException.invalid("Type %s.%s doesn't exist".formatted(keyspaceName, name));
         }
-        return switch (alter.change()) {
+        SchemaTransformation change = switch (alter.change()) {
             case SchemaStatement.AddField add -> addField(keyspace, type, add);
             case SchemaStatement.RenameFields rename -> renameFields(type, rename);
             case SchemaStatement.AlterFieldType _ ->
                     throw CqlException.invalid("Altering field types is no longer supported");
         };
+        if (change != null) {
+            new TypeLimits().requireUsers(Objects.requireNonNull(change.applyTo(keyspace)), name);
+        }
+        return change;
     }
 
     private static @Nullable SchemaTransformation addField(
