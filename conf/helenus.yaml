@@ -48,7 +48,7 @@
 # commitlog_total_space: 8GiB
 
 # How the log is written. mapped: Chronicle Bytes. memory_segment: java.lang.foreign, which needs no
-# JVM flags. channel: plain writes, slower.
+# JVM flags, and stands in for mapped on systems other than Linux. channel: plain writes, slower.
 # commitlog_access: mapped
 
 # Start although the log is missing, damaged before its last forced byte, or partly of a later version,

@@ -62,9 +62,7 @@ final class ChronicleMemory extends SegmentMemory {
 
     @Override
     void flush(int to) {
-        if (!FORCE_COVERS_MAPPINGS) {
-            store.syncUpTo(to, SyncMode.SYNC);
-        }
+        // Used only where the fsync of the file covers its mappings: see SegmentMemory.usable.
     }
 
     @Override

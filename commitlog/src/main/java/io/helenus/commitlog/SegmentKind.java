@@ -2,7 +2,8 @@ package io.helenus.commitlog;
 
 /// How the bytes of a segment reach its file.
 public enum SegmentKind {
-    /// One Chronicle Bytes mapping per segment. Needs the JVM flags of `conf/jvm.options`.
+    /// One Chronicle Bytes mapping per segment. Needs the JVM flags of `conf/jvm.options`. Linux only:
+    /// elsewhere [#MEMORY_SEGMENT] is used in its place.
     MAPPED,
     /// A `java.lang.foreign` mapping. Needs no JVM flags, so embedded nodes use it.
     MEMORY_SEGMENT,

@@ -12,11 +12,19 @@ abstract sealed class SegmentMemory permits ChannelMemory, ChronicleMemory, Fore
 
     static SegmentMemory open(SegmentKind kind, Path path, int bytes, LogFile file)
             throws IOException {
-        return switch (kind) {
+        return switch (usable(kind, FORCE_COVERS_MAPPINGS)) {
             case MAPPED -> new ChronicleMemory(path, bytes);
             case MEMORY_SEGMENT -> new ForeignMemory(path, bytes);
             case CHANNEL -> new ChannelMemory(file);
         };
+    }
+
+    /// Chronicle Bytes passes Linux's value of `MS_SYNC` to `msync` everywhere, and on macOS that value means
+    /// `MS_KILLPAGES`. Where a mapping has to be synced by itself, the JDK maps and syncs it.
+    static SegmentKind usable(SegmentKind wanted, boolean fsyncCoversMappings) {
+        return wanted == SegmentKind.MAPPED && !fsyncCoversMappings
+                ? SegmentKind.MEMORY_SEGMENT
+                : wanted;
     }
 
     abstract void put(int at, byte[] source, int offset, int length);
