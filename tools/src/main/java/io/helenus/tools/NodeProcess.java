@@ -2,6 +2,7 @@ package io.helenus.tools;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Settings;
+import io.helenus.sstable.file.ZstdLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /// A node that is this process's purpose. While it runs, a file in its directory says where it listens,
 /// so that a second `quickstart` finds the first. Started by the main thread; closed by it or by the
@@ -39,6 +41,8 @@ final class NodeProcess implements AutoCloseable {
     /// process with 0.
     static NodeProcess start(Settings settings, Context context) throws IOException {
         configureLog(settings, context);
+        Thread.setDefaultUncaughtExceptionHandler(NodeProcess::logUncaught);
+        System.setProperty(ZstdLibrary.DIRECTORY_PROPERTY, settings.dataDirectory().toString());
         NodeProcess process = new NodeProcess(settings, Helenus.start(settings));
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -53,6 +57,12 @@ final class NodeProcess implements AutoCloseable {
         writeAddress(addressFile(settings), process.address());
         writeAddress(adminAddressFile(settings), process.node.adminAddress());
         return process;
+    }
+
+    /// The JVM would print to standard error, which a service often does not keep.
+    private static void logUncaught(Thread thread, Throwable thrown) {
+        LoggerFactory.getLogger(NodeProcess.class)
+                .error("Uncaught exception in thread {}", thread.getName(), thrown);
     }
 
     private static void writeAddress(Path file, Optional<InetSocketAddress> address)

@@ -168,6 +168,49 @@ class LauncherTest {
                 .noneMatch(line -> line.startsWith("-XX:AOTCache"));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0::/, memory.max, max, '', -Xmx1024m",
+        "0::/, memory.max, 536870912, '', -Xmx256m",
+        "0::/, memory.max, 314572800, '', -Xmx108m",
+        "0::/, memory.max, 17179869184, '', -Xmx8192m",
+        "0::/, memory.max, 137438953472, '', -Xmx31744m",
+        "0::/system.slice/helenus.service, system.slice/memory.max, 4294967296, '', -Xmx2048m",
+        "4:memory:/docker/1f, memory/memory.limit_in_bytes, 1073741824, '', -Xmx512m",
+        "4:memory:/, memory/memory.limit_in_bytes, 9223372036854771712, '', -Xmx1024m",
+        "0::/, memory.max, 536870912, -Xmx300m, -Xmx300m",
+        "0::/, memory.max, 536870912, -XX:MaxRAMPercentage=70, -XX:MaxRAMPercentage=70"
+    })
+    void theHeapOfANodeFollowsTheMemoryLimit(
+            String group, String file, String limit, String options, String expected)
+            throws Exception {
+        Path root = directory.resolve("root");
+        write(root.resolve("proc/self/cgroup"), "3:cpu:/\n" + group + "\n");
+        write(root.resolve("sys/fs/cgroup").resolve(file), limit + "\n");
+        write(home.resolve("conf/jvm.options"), Files.readString(ROOT.resolve("conf/jvm.options")));
+        Map<String, String> variables = new HashMap<>(withJdk());
+        variables.put("HELENUS_CGROUP_ROOT", root.toString());
+        variables.put("HELENUS_JVM_OPTS", options);
+
+        assertThat(run(launcher("helenus"), variables, "server").out())
+                .filteredOn(option -> option.matches("-Xmx.*|-XX:MaxRAM.*"))
+                .containsExactly(expected);
+    }
+
+    @Test
+    void aHeapInTheOptionsFileIsKept() throws Exception {
+        write(home.resolve("conf/jvm.options"), "-Xms64m\n-Xmx3g");
+
+        assertThat(run(launcher("helenus"), withJdk(), "server").out())
+                .contains("io.helenus.tools.Main")
+                .noneMatch(option -> option.startsWith("-Xmx"));
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Path _ = Files.createDirectories(file.getParent());
+        Path _ = Files.writeString(file, text);
+    }
+
     @Test
     void optionsOfTheUserComeLast() throws Exception {
         Map<String, String> variables = new HashMap<>(withJdk());

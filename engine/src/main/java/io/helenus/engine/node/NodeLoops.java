@@ -58,7 +58,11 @@ final class NodeLoops implements AutoCloseable {
                 if (loop == null) {
                     return null;
                 }
-                Future<?> planned = loop.schedule(action, delayNanos, TimeUnit.NANOSECONDS);
+                Future<?> planned =
+                        loop.schedule(
+                                () -> NodeThreads.runLogged(action),
+                                delayNanos,
+                                TimeUnit.NANOSECONDS);
                 return () -> {
                     if (loop.inEventLoop()) {
                         boolean _ = planned.cancel(false);

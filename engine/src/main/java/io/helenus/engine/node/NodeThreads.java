@@ -3,7 +3,6 @@ package io.helenus.engine.node;
 import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
@@ -43,7 +42,7 @@ final class NodeThreads implements AutoCloseable {
         storage = unbounded(STORAGE_THREADS, "helenus-storage");
         queuedWrites = unbounded(QUEUED_WRITE_THREADS, "helenus-writer");
         requests = new RequestThreads(readers);
-        ticks = Executors.newSingleThreadScheduledExecutor(factory("helenus-tick"));
+        ticks = new ReportingScheduler(factory("helenus-tick"));
     }
 
     private static ThreadPoolExecutor unbounded(int threads, String name) {
@@ -64,8 +63,21 @@ final class NodeThreads implements AutoCloseable {
         return work -> {
             Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
             thread.setDaemon(true);
+            thread.setUncaughtExceptionHandler(NodeThreads::logUncaught);
             return thread;
         };
+    }
+
+    /// Makes virtual threads whose failures are logged.
+    static ThreadFactory virtualFactory(String name) {
+        return Thread.ofVirtual()
+                .name(name)
+                .uncaughtExceptionHandler(NodeThreads::logUncaught)
+                .factory();
+    }
+
+    private static void logUncaught(Thread thread, Throwable thrown) {
+        LOG.error("Uncaught exception in thread {}", thread.getName(), thrown);
     }
 
     /// Runs things later on an executor, and nothing any more when that has ended. An action that fails is
@@ -82,11 +94,11 @@ final class NodeThreads implements AutoCloseable {
         };
     }
 
-    private static void runLogged(Runnable action) {
+    static void runLogged(Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException e) {
-            LOG.error("A timer failed", e);
+        } catch (RuntimeException | Error e) {
+            LOG.error("A scheduled task failed", e);
         }
     }
 

@@ -34,7 +34,7 @@ final class NodeUpkeep {
         repeat(TICK_MILLIS, "timestamps", saveTimestamp);
         repeat(TICK_MILLIS, "memtables", engine::tick);
         repeat(TICK_MILLIS, "compactions", compaction::tick);
-        repeat(ROOM_MILLIS, "the room on disks", guard::look);
+        repeat(ROOM_MILLIS, "free disk space", guard::look);
         repeat(
                 EXPIRY_MILLIS,
                 "snapshots",
@@ -57,8 +57,12 @@ final class NodeUpkeep {
                 () -> {
                     try {
                         task.run();
-                    } catch (RuntimeException e) {
-                        LOG.error("Looking after {} failed", what, e);
+                    } catch (RuntimeException | Error e) { // or the task would never run again
+                        LOG.error(
+                                "The periodic task for {} failed; it runs again in {} ms",
+                                what,
+                                millis,
+                                e);
                     }
                 };
         var _ =

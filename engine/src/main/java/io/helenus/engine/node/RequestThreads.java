@@ -13,7 +13,7 @@ final class RequestThreads implements Executor {
     private static final int RUNNING_MAX = 8_192;
 
     private final Executor readers;
-    private final ThreadFactory virtual = Thread.ofVirtual().name("helenus-request").factory();
+    private final ThreadFactory virtual = NodeThreads.virtualFactory("helenus-request");
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean amongOthers;
 

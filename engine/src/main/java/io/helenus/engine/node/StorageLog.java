@@ -20,6 +20,10 @@ import org.slf4j.LoggerFactory;
 final class StorageLog implements StorageListener {
     private static final Logger LOG = LoggerFactory.getLogger(StorageLog.class);
 
+    private static final Pattern SHORTAGE =
+            Pattern.compile(
+                    "No space left|[Qq]uota exceeded|Too many open files|No file descriptors available"
+                            + "|Cannot allocate memory");
     private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./+:@%,-]+");
     private static final long REPEAT_NANOS = 60_000_000_000L;
 
@@ -87,7 +91,9 @@ final class StorageLog implements StorageListener {
         LOG.error("Table {}: {} {}, reads that need it will fail", table, file, what, damage);
         String text = "%s %s: %s".formatted(file, what, damage.getMessage());
         if (damage instanceof UncheckedIOException) {
-            guard.diskFailed(text);
+            if (!isShortage(damage)) {
+                guard.diskFailed(text);
+            }
         } else {
             guard.corrupted(text);
         }
@@ -125,10 +131,21 @@ final class StorageLog implements StorageListener {
         if (isNews(String.valueOf(failure))) {
             LOG.error("Table {}: flushing failed and is tried again every second", table, failure);
         }
-        boolean full = String.valueOf(failure.getMessage()).contains("No space left");
-        if (!full && (failure instanceof IOException || failure instanceof UncheckedIOException)) {
+        if (!isShortage(failure)
+                && (failure instanceof IOException || failure instanceof UncheckedIOException)) {
             guard.diskFailed("flushing %s failed: %s".formatted(table, failure));
         }
+    }
+
+    /// Whether a resource ran out, which passes, so that `disk_failure_policy` does not apply. The JDK reports
+    /// `errno` only as text.
+    private static boolean isShortage(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (SHORTAGE.matcher(String.valueOf(cause.getMessage())).find()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The same again is told once a minute: a disk that is full must not be filled up with that.

@@ -1,7 +1,5 @@
 package io.helenus.engine.query;
 
-import java.util.HashMap;
-import java.util.Map;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.cql.ast.AuthStatement;
@@ -43,8 +41,10 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,9 @@ package io.helenus.engine.schema;
 
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
+import io.helenus.sstable.file.ZstdLibrary;
+import java.io.IOException;
+import org.slf4j.LoggerFactory;
 
 /// How a table wants its SSTables to be written. Stateless.
 public final class FileOptions {
@@ -21,9 +24,22 @@ public final class FileOptions {
             case NONE -> Compression.none();
             case LZ4 -> Compression.lz4();
             case LZ4_HIGH -> Compression.lz4High(params.level());
-            case ZSTD -> Compression.zstd(params.level());
+            case ZSTD -> zstdOrLz4(params.level());
             case SNAPPY -> Compression.snappy();
             case DEFLATE -> Compression.deflate();
         };
+    }
+
+    /// A table that cannot flush would block all writes in the end. Every block names its own codec, so LZ4 can
+    /// stand in.
+    private static Compression zstdOrLz4(int level) {
+        try {
+            ZstdLibrary.load();
+            return Compression.zstd(level);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(FileOptions.class)
+                    .warn("Compressing with LZ4 instead of Zstandard: {}", e.getMessage());
+            return Compression.lz4();
+        }
     }
 }

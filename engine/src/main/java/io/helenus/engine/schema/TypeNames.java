@@ -1,8 +1,5 @@
 package io.helenus.engine.schema;
 
-import java.util.IdentityHashMap;
-import java.util.Collections;
-import java.util.Set;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.types.CqlType;
@@ -15,8 +12,11 @@ import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.VectorType;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 

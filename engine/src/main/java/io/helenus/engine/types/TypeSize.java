@@ -2,7 +2,6 @@ package io.helenus.engine.types;
 
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /// The size of a type with every user type in it expanded, which is how the native protocol sends it and how
 /// codecs walk it. A short definition can expand exponentially: each user type may hold the previous one twice.
@@ -22,7 +21,7 @@ public record TypeSize(int depth, long definitionBytes, long valueBytes) {
     /// Measures types in time linear in their definitions, by visiting shared parts once. One thread.
     public static final class Meter {
         /// Keyed by the list of parts, which the frozen and the non-frozen form of a user type share.
-        private final Map<List<CqlType>, TypeSize> userTypes = new IdentityHashMap<>();
+        private final IdentityHashMap<List<CqlType>, TypeSize> userTypes = new IdentityHashMap<>();
 
         public TypeSize of(CqlType type) {
             if (!(type instanceof UserType user)) {

@@ -2,6 +2,7 @@ package io.helenus.sstable.file;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
+import java.io.IOException;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import net.jpountz.lz4.LZ4Compressor;
@@ -189,6 +190,13 @@ public final class Compression {
 
     /// @return how many bytes came out, or -1 if these are no Zstandard data that fit
     static int decompressZstd(byte[] source, int offset, int length, byte[] target, int rawLength) {
+        try {
+            ZstdLibrary.load();
+        } catch (
+                IOException
+                        e) { // not an I/O error of the file, which must not be marked as damaged
+            throw new IllegalStateException(e.getMessage(), e);
+        }
         try {
             long got = Zstd.decompressByteArray(target, 0, rawLength, source, offset, length);
             return Zstd.isError(got) ? -1 : (int) got;

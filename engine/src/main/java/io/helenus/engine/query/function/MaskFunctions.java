@@ -1,6 +1,5 @@
 package io.helenus.engine.query.function;
 
-import java.util.function.Supplier;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.Evaluation;
 import io.helenus.engine.query.term.Slice;
@@ -11,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Functions that hide a value or a part of it. Nulls stay nulls, but for `mask_default` and `mask_replace`.
 public final class MaskFunctions {
@@ -48,7 +48,10 @@ public final class MaskFunctions {
                         (name, types, _) -> {
                             Supplier<byte[]> value = MaskedValue.supplier(types.getFirst());
                             return new Mask(
-                                    name, types, types.getFirst(), (_, _, out) -> out.set(value.get()));
+                                    name,
+                                    types,
+                                    types.getFirst(),
+                                    (_, _, out) -> out.set(value.get()));
                         }));
         table.add(
                 "mask_replace",

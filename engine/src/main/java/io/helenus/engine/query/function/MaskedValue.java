@@ -1,16 +1,16 @@
 package io.helenus.engine.query.function;
 
-import io.helenus.engine.types.TypeSize;
-import io.helenus.engine.schema.TypeLimits;
-import java.util.function.Supplier;
 import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.schema.TypeLimits;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.types.TypeSize;
 import io.helenus.engine.types.VectorType;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Supplier;
 
 /// What `mask_default` shows of each type: `****`, 0, 1970, nothing.
 final class MaskedValue {

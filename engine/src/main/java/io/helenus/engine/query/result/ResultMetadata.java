@@ -195,7 +195,8 @@ public final class ResultMetadata {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
             throw CqlException.invalid(
-                    "A name or type name takes %d bytes; the native protocol's limit is 65535".formatted(bytes.length));
+                    "A name or type name takes %d bytes; the native protocol's limit is 65535"
+                            .formatted(bytes.length));
         }
         out.writeShort(bytes.length).writeBytes(bytes);
     }

@@ -1,7 +1,5 @@
 package io.helenus.engine.schema.ddl;
 
-import java.util.Objects;
-import io.helenus.engine.schema.TypeLimits;
 import io.helenus.cql.ast.FieldDefinition;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Rename;
@@ -15,6 +13,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.TypeLimits;
 import io.helenus.engine.schema.TypeNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
@@ -24,6 +23,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -110,12 +110,14 @@ final class TypeDdl {
             }
             throw CqlException.invalid("Type %s.%s doesn't exist".formatted(keyspaceName, name));
         }
-        SchemaTransformation change = switch (alter.change()) {
-            case SchemaStatement.AddField add -> addField(keyspace, type, add);
-            case SchemaStatement.RenameFields rename -> renameFields(type, rename);
-            case SchemaStatement.AlterFieldType _ ->
-                    throw CqlException.invalid("Altering field types is no longer supported");
-        };
+        SchemaTransformation change =
+                switch (alter.change()) {
+                    case SchemaStatement.AddField add -> addField(keyspace, type, add);
+                    case SchemaStatement.RenameFields rename -> renameFields(type, rename);
+                    case SchemaStatement.AlterFieldType _ ->
+                            throw CqlException.invalid(
+                                    "Altering field types is no longer supported");
+                };
         if (change != null) {
             new TypeLimits().requireUsers(Objects.requireNonNull(change.applyTo(keyspace)), name);
         }

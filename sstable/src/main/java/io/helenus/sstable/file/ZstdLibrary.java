@@ -1,0 +1,55 @@
+package io.helenus.sstable.file;
+
+import com.github.luben.zstd.util.Native;
+import java.io.File;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/// Loads Zstandard's native library. It has to be unpacked into a directory that allows execution, and hardened
+/// hosts mount the temporary directory `noexec`. Call [#load] before any class of the library is used: a class
+/// whose initializer has failed stays unusable, whereas this can be retried. Any thread.
+public final class ZstdLibrary {
+    /// System property: a directory to try after the temporary one. A server sets it to its data directory.
+    public static final String DIRECTORY_PROPERTY = "helenus.native.directory";
+
+    private static volatile boolean isLoaded;
+
+    private ZstdLibrary() {}
+
+    /// Returns at once if the library is loaded.
+    ///
+    /// @throws IOException if it cannot be loaded now
+    public static void load() throws IOException {
+        if (isLoaded) {
+            return;
+        }
+        List<String> tried = new ArrayList<>();
+        LinkageError failure = null;
+        for (String directory : directories()) {
+            try {
+                Native.load(new File(directory));
+                isLoaded = true;
+                return;
+            } catch (LinkageError e) {
+                tried.add(directory);
+                failure = e;
+            }
+        }
+        throw new IOException(
+                ("The Zstandard library cannot be loaded from any of %s; set -Djava.io.tmpdir to a writable"
+                                + " directory that is not mounted noexec")
+                        .formatted(tried),
+                failure);
+    }
+
+    private static List<String> directories() {
+        return Stream.of("ZstdTempFolder", "java.io.tmpdir", DIRECTORY_PROPERTY, "user.home")
+                .map(System::getProperty)
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
+    }
+}
