@@ -108,6 +108,9 @@ public final class Node implements AutoCloseable {
             node.start();
         } catch (IOException | RuntimeException | Error e) {
             node.close();
+            if (node.metadata != null) {
+                node.metadata.servingStop().requireServing(); // the cause, not its consequence
+            }
             throw e;
         }
         return node;
@@ -120,6 +123,19 @@ public final class Node implements AutoCloseable {
         compaction = opened.compacting();
         metadata = opened.agreed();
         serve(opened);
+        opened.agreed().servingStop().started(this::closePorts);
+    }
+
+    /// For a node that stops serving. The admin port stays open, so an embedded node can be examined.
+    private void closePorts() {
+        ClientService service = clients;
+        if (service != null) {
+            service.close();
+        }
+        NodeInternode others = internode;
+        if (others != null) {
+            others.close();
+        }
     }
 
     private void serve(OpenedNode opened) throws IOException {
@@ -197,6 +213,7 @@ public final class Node implements AutoCloseable {
         if (!alone) {
             listenForNodes(engine, definitions); // and serve nobody before it is clear who is there
         }
+        agreed.servingStop().requireServing();
         TraceSampling sampling = new TraceSampling(opened.random());
         TracedRequests requests = newTraced(queries, definitions, threads, timeUuids, sampling);
         serveClients(threads, requests, opened.guard());
@@ -667,6 +684,9 @@ public final class Node implements AutoCloseable {
 
     @Override
     public void close() {
+        if (metadata != null) {
+            metadata.servingStop().close();
+        }
         parts.close();
     }
 }

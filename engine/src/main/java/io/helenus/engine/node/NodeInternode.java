@@ -488,6 +488,9 @@ final class NodeInternode implements AutoCloseable {
 
     @Override
     public void close() {
+        if (owner.isShutdown()) {
+            return; // the node has stopped serving before
+        }
         try {
             var _ = goodbye().toCompletableFuture().get(SHUTDOWN_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

@@ -35,6 +35,7 @@ final class NodeMembership {
     private final AtomicInteger busy =
             new AtomicInteger(); // ways into the cluster that are taken now
     private volatile @Nullable RowMovements movements;
+    private volatile boolean decommissioning;
     private volatile Supplier<CompletionStage<Void>> handover =
             () -> CompletableFuture.completedStage(null);
 
@@ -55,13 +56,21 @@ final class NodeMembership {
         handover = keptWrites;
     }
 
-    /// Takes the steps into the cluster that are left.
+    /// Takes the steps into the cluster that are left. Once the node is registered it waits for a
+    /// metadata majority without limit: writes to its ranges count on it, so exiting would make the
+    /// outage worse.
     ///
     /// @throws IOException if the cluster does not take this node in
     void enter() throws IOException {
         busy.incrementAndGet();
         try {
-            Outcome outcome = steps.take(entry, state -> move(state, entry.hostId()), JOIN_NANOS);
+            ChangeSteps.Mover mover = state -> move(state, entry.hostId());
+            Outcome outcome = steps.take(entry, mover, JOIN_NANOS);
+            while (isOpen(outcome)
+                    && cluster.halted() == null
+                    && cluster.state().node(entry.hostId()) != null) {
+                outcome = steps.take(entry, mover, JOIN_NANOS);
+            }
             if (!(outcome instanceof Outcome.Unchanged)) {
                 throw new IOException(outcome.told("The cluster does not take this node in"));
             }
@@ -101,6 +110,7 @@ final class NodeMembership {
     ///
     /// @param endOfRequests has no client ask this node any more, when its rows are elsewhere
     CompletionStage<Outcome> leave(Runnable endOfRequests) {
+        decommissioning = true;
         return takeOut(
                 cluster.hostId(),
                 new ChangeSteps.Mover() {
@@ -115,6 +125,11 @@ final class NodeMembership {
                         var _ = ChangeSteps.await(handover.get());
                     }
                 });
+    }
+
+    /// Whether this process was asked to leave the cluster.
+    boolean isDecommissioning() {
+        return decommissioning;
     }
 
     /// Takes another node out that is down for good. Complete as [#leave].

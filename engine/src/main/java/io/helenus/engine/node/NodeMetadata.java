@@ -9,6 +9,7 @@ import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.MetadataEnvironment;
 import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.MetadataHistory;
 import io.helenus.engine.metadatalog.MetadataLog;
 import io.helenus.engine.metadatalog.MetadataRecord;
@@ -23,7 +24,6 @@ import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.TokenAllocator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -68,12 +68,14 @@ final class NodeMetadata implements AutoCloseable {
     private final MetadataService service;
     private final ChangeSteps steps;
     private final NodeMembership membership;
+    private final ServingStop servingStop;
     private final AtomicBoolean announcing = new AtomicBoolean();
     private volatile @Nullable InetSocketAddress serving; // clients
     private volatile @Nullable String dataRefusal;
 
     private NodeMetadata(
             NodeOptions options,
+            MetadataFiles files,
             MetadataLog log,
             MetadataHistory history,
             NodeIdentity identity,
@@ -104,6 +106,7 @@ final class NodeMetadata implements AutoCloseable {
                         views,
                         options.cluster().agreement(),
                         new MetadataEnvironment(owner, applier, timer, nanoTime, random));
+        servingStop = new ServingStop(files, this::leaveLog, options.operations().death());
         steps = new ChangeSteps(service, timer, nanoTime, options.cluster().timeouts());
         membership =
                 new NodeMembership(
@@ -115,6 +118,10 @@ final class NodeMetadata implements AutoCloseable {
                                                 .plan(state)),
                         steps,
                         timer);
+    }
+
+    private void leaveLog() {
+        var _ = service.close();
     }
 
     /// Runs something on the thread that applies what was agreed on, and waits for it.
@@ -140,13 +147,16 @@ final class NodeMetadata implements AutoCloseable {
             LongSupplier nanoTime,
             RandomGenerator random)
             throws IOException {
-        Path directory = options.dataDirectory().resolve(DIRECTORY);
-        MetadataLog log = MetadataLog.open(files.in(directory), random);
+        MetadataFiles directory = files.in(options.dataDirectory().resolve(DIRECTORY));
+        ServingStop.requireUnblocked(directory);
+        MetadataLog log = MetadataLog.open(directory, random);
         NodeMetadata made = null;
         try {
             MetadataHistory history = new MetadataHistory(log, views);
             NodeIdentity identity = identity(history.identity(), options, random);
-            made = new NodeMetadata(options, log, history, identity, views, nanoTime, random);
+            made =
+                    new NodeMetadata(
+                            options, directory, log, history, identity, views, nanoTime, random);
             made.begin();
             return made;
         } catch (IOException | RuntimeException e) {
@@ -185,6 +195,7 @@ final class NodeMetadata implements AutoCloseable {
         if (!history.agreed().isEmpty()) {
             service.restore(history);
             requireNode();
+            requireSameLocation();
             if (service.state().nodes().size() == 1) {
                 updateAddresses();
                 Outcome _ = await(service.propose(ClusterPlans.placeRows()), WAIT_SECONDS);
@@ -218,23 +229,34 @@ final class NodeMetadata implements AutoCloseable {
 
     /// Why tables of users are not served; null if they are.
     @Nullable String dataRefusal() {
-        return dataRefusal;
+        String stopped = servingStop.reason();
+        return stopped == null ? dataRefusal : "This node has stopped serving: " + stopped;
     }
 
-    /// Of a cluster of one; what nobody needs to know is not written.
-    private void updateAddresses() throws IOException {
+    /// Takes the node out of service.
+    ServingStop servingStop() {
+        return servingStop;
+    }
+
+    private void requireSameLocation() throws IOException {
         ClusterNode known = service.state().node(identity.hostId());
         if (known != null && !known.location().equals(location())) {
             throw new IOException(
                     ("This node is in data centre %s, rack %s, and cannot move to data centre %s, rack %s"
                                     + " (data_center, rack, --dc, --rack): its replicas would not be where"
-                                    + " they belong")
+                                    + " they belong. Start it with its registered values, or remove"
+                                    + " it from the cluster and add it again with an empty directory")
                             .formatted(
                                     known.location().dataCenter(),
                                     known.location().rack(),
                                     location().dataCenter(),
                                     location().rack()));
         }
+    }
+
+    /// Of a cluster of one; what nobody needs to know is not written.
+    private void updateAddresses() throws IOException {
+        ClusterNode known = service.state().node(identity.hostId());
         if (known != null && !joining().equals(joining(known))) {
             Outcome outcome = await(service.propose(ClusterPlans.update(joining())), WAIT_SECONDS);
             if (!(outcome instanceof Outcome.Committed)) {
@@ -432,10 +454,13 @@ final class NodeMetadata implements AutoCloseable {
         UUID hostId = identity.hostId();
         if (after.node(hostId) == null) {
             ClusterNode last = before == null ? null : before.node(hostId);
-            if (last != null && last.state().shown() == NodeState.LEAVING) {
+            if (last != null && membership.isDecommissioning()) {
                 LOG.info("This node, {}, has left {}", hostId, after);
             } else if (last != null) {
-                LOG.error("This node, {}, is no node of {} any more", hostId, after);
+                servingStop.stop(
+                        ("Node %s was removed from cluster '%s'; to add it again, start it with an"
+                                        + " empty directory")
+                                .formatted(hostId, after.name()));
             }
             return;
         }

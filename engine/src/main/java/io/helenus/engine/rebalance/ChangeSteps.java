@@ -69,6 +69,7 @@ public final class ChangeSteps {
             } catch (InvalidTransformationException e) {
                 return new Outcome.Refused(state, e);
             }
+            boolean isProposal = step instanceof StagedChange.Change;
             switch (step) {
                 case StagedChange.Done _ -> {
                     return new Outcome.Unchanged(state);
@@ -85,10 +86,10 @@ public final class ChangeSteps {
                             return outcome;
                         }
                         case Outcome.Unavailable _, Outcome.Unknown _ -> {
-                            if (nanoTime.getAsLong() - deadline >= 0) {
+                            if (nanoTime.getAsLong() - deadline >= 0 || cluster.halted() != null) {
                                 return outcome;
                             }
-                            LOG.warn("{}; it is tried again", outcome.told("That takes long"));
+                            LOG.warn("{}; retrying", outcome.told("No metadata majority"));
                             state = cluster.state();
                         }
                     }
@@ -113,6 +114,9 @@ public final class ChangeSteps {
                     change.moved(now);
                     state = cluster.state();
                 }
+            }
+            if (!isProposal) { // time spent streaming or waiting is not time without a majority
+                deadline = nanoTime.getAsLong() + patienceNanos;
             }
         }
     }
