@@ -37,6 +37,7 @@ record TracedCall(Trace trace, Verb verb, long askedNanos, ResponseHandler handl
         Message plain =
                 new Message(
                         verb,
+                        response.version(),
                         response.kind(),
                         response.id(),
                         response.epoch(),

@@ -28,6 +28,11 @@ final class Frame {
     static final int FLAG_LZ4 = 1;
     static final int FLAG_ROUTE = 2;
 
+    /// The high four bits of the flags are the payload's version minus 2, so a frame of version 2 has none set.
+    private static final int VERSION_SHIFT = 4;
+
+    private static final int FLAGS_MASK = (1 << VERSION_SHIFT) - 1;
+
     private static final Message.Kind[] KINDS = Message.Kind.values();
 
     private Frame() {}
@@ -37,6 +42,7 @@ final class Frame {
             int length,
             int plainLength,
             int verb,
+            int version,
             Message.Kind kind,
             boolean compressed,
             boolean routed,
@@ -71,7 +77,7 @@ final class Frame {
         out.writeInt(plainLength);
         out.writeShort(message.verb().number());
         out.writeByte(message.kind().number());
-        out.writeByte(flags);
+        out.writeByte(flags | (message.version() - MessagingVersion.V2) << VERSION_SHIFT);
         out.writeLong(message.id());
         out.writeLong(message.epoch());
         out.writeLong(nowNanos);
@@ -141,7 +147,7 @@ final class Frame {
                                     Integer.toUnsignedString(plain),
                                     messageBytesMax));
         }
-        if ((flags & ~(FLAG_LZ4 | FLAG_ROUTE)) != 0) {
+        if ((flags & FLAGS_MASK & ~(FLAG_LZ4 | FLAG_ROUTE)) != 0) {
             throw new MessagingFormatException("unknown flags 0x%02x".formatted(flags));
         }
         boolean possible =
@@ -166,6 +172,7 @@ final class Frame {
                 length,
                 plain,
                 in.getUnsignedShort(at + VERB_AT),
+                MessagingVersion.V2 + (flags >>> VERSION_SHIFT),
                 kind,
                 compressed,
                 routed,

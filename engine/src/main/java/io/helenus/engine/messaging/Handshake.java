@@ -9,8 +9,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The handshake of a connection for messages (layout: see the package). Stateless.
 final class Handshake {
-    static final int OLDEST_VERSION = 2;
-    static final int VERSION = 2;
     static final int NAME_BYTES_MAX = 256;
 
     private static final int BYTES_MAX = 1024;
@@ -20,9 +18,26 @@ final class Handshake {
 
     /// What the connecting side says.
     ///
+    /// @param newest the newest [MessagingVersion] that the sender supports
     /// @param number of the connection among those of its lane
     record Greeting(
-            Lane lane, int number, boolean compress, String cluster, Endpoint from, Endpoint to) {}
+            int newest,
+            Lane lane,
+            int number,
+            boolean compress,
+            String cluster,
+            Endpoint from,
+            Endpoint to) {
+        Greeting(
+                Lane lane,
+                int number,
+                boolean compress,
+                String cluster,
+                Endpoint from,
+                Endpoint to) {
+            this(MessagingVersion.CURRENT, lane, number, compress, cluster, from, to);
+        }
+    }
 
     /// What the other one says to that.
     record Reply(Status status, int version, boolean compress, String reason) {}
@@ -48,7 +63,7 @@ final class Handshake {
 
     static ByteBuffer encode(Greeting greeting) {
         ByteBuffer out = begin();
-        out.put((byte) OLDEST_VERSION).put((byte) VERSION);
+        out.put((byte) MessagingVersion.OLDEST).put((byte) greeting.newest());
         out.put((byte) greeting.lane().number());
         out.putShort((short) greeting.number());
         out.put((byte) (greeting.compress() ? COMPRESS : 0));
@@ -120,26 +135,30 @@ final class Handshake {
     static @Nullable String versionMismatch(ByteBuffer greeting) {
         int oldest = Byte.toUnsignedInt(greeting.get(0));
         int newest = Byte.toUnsignedInt(greeting.get(1));
-        return oldest <= VERSION && newest >= OLDEST_VERSION
+        return oldest <= MessagingVersion.CURRENT && newest >= MessagingVersion.OLDEST
                 ? null
                 : "it speaks versions %d to %d of messages, this node %d to %d"
-                        .formatted(oldest, newest, OLDEST_VERSION, VERSION);
+                        .formatted(
+                                oldest, newest, MessagingVersion.OLDEST, MessagingVersion.CURRENT);
     }
 
     /// @throws MessagingFormatException if it is none
     static Greeting greeting(ByteBuffer in) {
         try {
-            in.position(2); // the versions
+            in.position(1); // versionMismatch has checked the oldest version
+            int newest = Byte.toUnsignedInt(in.get());
             int lane = Byte.toUnsignedInt(in.get());
             int number = Short.toUnsignedInt(in.getShort());
             boolean compress = compress(in.get());
             String cluster = string(in);
             Endpoint from = address(in);
             Endpoint to = address(in);
-            if (!Lane.exists(lane) || in.hasRemaining()) {
+            // A later release may append fields: it cannot know our version before it connects.
+            boolean extended = newest > MessagingVersion.CURRENT;
+            if (!Lane.exists(lane) || (in.hasRemaining() && !extended)) {
                 throw new MessagingFormatException("a handshake that makes no sense");
             }
-            return new Greeting(Lane.of(lane), number, compress, cluster, from, to);
+            return new Greeting(newest, Lane.of(lane), number, compress, cluster, from, to);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
             throw new MessagingFormatException("a handshake that makes no sense");
         }

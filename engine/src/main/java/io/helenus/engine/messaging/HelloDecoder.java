@@ -65,7 +65,8 @@ final class HelloDecoder extends ByteToMessageDecoder {
         int magic = in.readInt();
         int version = in.readUnsignedByte();
         int kind = in.readUnsignedByte();
-        in.skipBytes(Short.BYTES);
+        int offered = in.readUnsignedByte();
+        in.skipBytes(1);
         if (magic != Hello.MAGIC) {
             // Not one of ours: nothing that we say would be understood.
             log(context, "it does not begin as nodes and tools do");
@@ -78,7 +79,7 @@ final class HelloDecoder extends ByteToMessageDecoder {
                 version < 1 || version > Hello.VERSION
                         ? Hello.UNKNOWN_VERSION
                         : wanted == null ? Hello.UNKNOWN_KIND : Hello.ACCEPTED;
-        ByteBuf answer = Unpooled.wrappedBuffer(Hello.answer(status));
+        ByteBuf answer = Unpooled.wrappedBuffer(Hello.answer(status, offered));
         if (wanted == null || status != Hello.ACCEPTED) {
             log(context, "it wants kind %d of version %d".formatted(kind, version));
             var _ = context.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
@@ -94,6 +95,7 @@ final class HelloDecoder extends ByteToMessageDecoder {
             return;
         }
         var _ = context.writeAndFlush(answer);
+        context.channel().attr(Hello.OFFERED).set(offered);
         wanted.taker().accept(context.pipeline());
         var _ = context.pipeline().remove(this);
     }

@@ -26,6 +26,7 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
     private final InboundConnections connections;
     private final Endpoint from;
     private final Lane lane;
+    private final int version;
     private final Channel channel;
     private final LaneCounters counters;
     private final ByteBudget budget;
@@ -38,12 +39,14 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
     private boolean paused; // as too much waits here, or there
     private long pausedNanos;
 
+    /// @param version negotiated for this connection
     /// @param answersRequests whether the other side has made the connection, and asks
     InboundConnection(
             TransportShared shared,
             InboundConnections connections,
             Endpoint from,
             Lane lane,
+            int version,
             Channel channel,
             LaneCounters counters,
             boolean answersRequests) {
@@ -51,6 +54,7 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
         this.connections = connections;
         this.from = from;
         this.lane = lane;
+        this.version = version;
         this.answersRequests = answersRequests;
         this.channel = channel;
         this.counters = counters;
@@ -78,7 +82,7 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
 
     private void writeAnswers() {
         if (channel.isActive()) {
-            answers.write(channel, false, false);
+            answers.write(channel, version, false, false);
         } else {
             answers.dropAll(DropReason.CONNECTION_LOST, "the connection has ended");
         }
@@ -120,7 +124,7 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
     void finish() {
         answers.execute(() -> {
             if (channel.isActive()) {
-                answers.write(channel, false, true);
+                answers.write(channel, version, false, true);
                 var _ =
                         channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
                                 .addListener(ChannelFutureListener.CLOSE);
@@ -177,6 +181,11 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
                 return;
             }
             current = Frame.header(in, shared.options().messageBytesMax());
+            if (current.version() > version) {
+                throw new MessagingFormatException(
+                        "a payload of version %d on a connection of version %d"
+                                .formatted(current.version(), version));
+            }
             header = current;
         }
         int length = Frame.BYTES + current.length();
@@ -218,7 +227,15 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
         to.onMessage(
                 from,
                 new Message(
-                        verb, head.kind(), head.id(), head.epoch(), now + life, body, route, this),
+                        verb,
+                        head.version(),
+                        head.kind(),
+                        head.id(),
+                        head.epoch(),
+                        now + life,
+                        body,
+                        route,
+                        this),
                 () -> handled(bytes, frameBytes));
     }
 

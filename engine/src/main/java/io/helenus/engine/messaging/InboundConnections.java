@@ -33,7 +33,7 @@ final class InboundConnections {
     /// been noticed here.
     ///
     /// @return null if there are too many
-    @Nullable InboundConnection accept(Handshake.Greeting greeting, Channel channel) {
+    @Nullable InboundConnection accept(Handshake.Greeting greeting, int version, Channel channel) {
         Key key = new Key(greeting.from(), greeting.lane(), greeting.number());
         InboundConnection before = byKey.get(key);
         if (before == null && all.size() >= shared.options().inboundConnectionsMax()) {
@@ -49,6 +49,7 @@ final class InboundConnections {
                         this,
                         greeting.from(),
                         greeting.lane(),
+                        version,
                         channel,
                         peer.counters(greeting.lane()),
                         true);
@@ -58,15 +59,17 @@ final class InboundConnections {
         if (replaced != null) {
             replaced.close();
         }
+        peer.negotiated(version);
         peer.isBack();
         onContact.run();
         return accepted;
     }
 
     /// Reads the answers on a connection that this node has made.
-    InboundConnection answers(Endpoint from, Lane lane, Channel channel, LaneCounters counters) {
+    InboundConnection answers(
+            Endpoint from, Lane lane, int version, Channel channel, LaneCounters counters) {
         InboundConnection made =
-                new InboundConnection(shared, this, from, lane, channel, counters, false);
+                new InboundConnection(shared, this, from, lane, version, channel, counters, false);
         answering.add(made);
         var _ = channel.closeFuture().addListener(_ -> answering.remove(made));
         return made;

@@ -64,7 +64,8 @@ final class InboundHandshake extends ByteToMessageDecoder {
             return;
         }
         boolean compress = greeting.compress() && shared.options().compress();
-        InboundConnection connection = connections.accept(greeting, context.channel());
+        int version = Math.min(greeting.newest(), MessagingVersion.CURRENT);
+        InboundConnection connection = connections.accept(greeting, version, context.channel());
         if (connection == null) {
             refuse(
                     context,
@@ -73,7 +74,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
                             .formatted(shared.options().inboundConnectionsMax()));
             return;
         }
-        answer(context, new Reply(Status.WELCOME, Handshake.VERSION, compress, ""));
+        answer(context, new Reply(Status.WELCOME, version, compress, ""));
         var _ = context.pipeline().addLast(connection).remove(this);
     }
 
@@ -97,7 +98,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
     }
 
     private static Reply no(Status status, String reason) {
-        return new Reply(status, Handshake.VERSION, false, reason);
+        return new Reply(status, MessagingVersion.CURRENT, false, reason);
     }
 
     private void refuse(ChannelHandlerContext context, Status status, String reason) {

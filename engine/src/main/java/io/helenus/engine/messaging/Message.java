@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /// A message between nodes. Immutable: nobody changes the payload after the message was made, neither
 /// its bytes nor the buffer's position and limit.
 ///
+/// @param version the [MessagingVersion] that the payload is encoded for; a response has that of its request
 /// @param id of a request, chosen by who asks, and of its answers; 0 if none is expected
 /// @param epoch of the metadata log, up to which the sender has applied it
 /// @param deadlineNanos when it is worth nothing any more, by the monotonic clock of the node that
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param back where an answer can be sent to who has sent this message; null if there is no such short way
 public record Message(
         Verb verb,
+        int version,
         Kind kind,
         long id,
         long epoch,
@@ -46,6 +48,11 @@ public record Message(
     }
 
     public Message {
+        if (version < MessagingVersion.OLDEST || version > MessagingVersion.CURRENT) {
+            throw new IllegalArgumentException(
+                    "Message version is %d, must be from %d to %d"
+                            .formatted(version, MessagingVersion.OLDEST, MessagingVersion.CURRENT));
+        }
         boolean answerable = kind != Kind.ONE_WAY;
         if (answerable != (id != 0)) {
             throw new IllegalArgumentException("Message %s has id %d".formatted(kind, id));
@@ -55,10 +62,22 @@ public record Message(
         }
     }
 
-    /// One from node to node.
+    /// A message without a route, with a payload that every supported version can read.
     public Message(
             Verb verb, Kind kind, long id, long epoch, long deadlineNanos, ByteBuffer payload) {
-        this(verb, kind, id, epoch, deadlineNanos, payload, null, null);
+        this(verb, MessagingVersion.OLDEST, kind, id, epoch, deadlineNanos, payload);
+    }
+
+    /// A message without a route.
+    public Message(
+            Verb verb,
+            int version,
+            Kind kind,
+            long id,
+            long epoch,
+            long deadlineNanos,
+            ByteBuffer payload) {
+        this(verb, version, kind, id, epoch, deadlineNanos, payload, null, null);
     }
 
     /// One that is meant for several nodes.
@@ -70,7 +89,7 @@ public record Message(
             long deadlineNanos,
             ByteBuffer payload,
             Route route) {
-        this(verb, kind, id, epoch, deadlineNanos, payload, route, null);
+        this(verb, MessagingVersion.OLDEST, kind, id, epoch, deadlineNanos, payload, route, null);
     }
 
     /// A view of its own for each caller.

@@ -16,6 +16,13 @@ public interface MessageTransport {
     /// Sends a message, or tells the receiver that it was dropped.
     void send(Endpoint to, Message message);
 
+    /// The [MessagingVersion] last negotiated with a peer; the oldest supported one before any contact. A
+    /// message encoded for a version that the peer turns out not to support is dropped as
+    /// [DropReason#REFUSED]. The default suits a transport whose nodes all run this release.
+    default int versionOf(Endpoint peer) {
+        return MessagingVersion.CURRENT;
+    }
+
     /// Where messages arrive. Called on any thread, never within [MessageTransport#send]; it must not
     /// block.
     interface Receiver {

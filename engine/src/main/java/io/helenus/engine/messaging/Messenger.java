@@ -113,11 +113,31 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         }
     }
 
+    /// The newest [MessagingVersion] that a payload for this peer may be encoded for. Read it once, and
+    /// pass the same value to the codec and to the method that sends.
+    public int versionOf(Endpoint peer) {
+        return transport.versionOf(peer);
+    }
+
+    /// The newest [MessagingVersion] that all of these peers support.
+    public int versionOf(List<Endpoint> peers) {
+        int version = MessagingVersion.CURRENT;
+        for (int i = 0; i < peers.size(); i++) {
+            version = Math.min(version, transport.versionOf(peers.get(i)));
+        }
+        return version;
+    }
+
     /// Sends a message that expects no answer; it may be lost.
     public void send(Endpoint to, Verb verb, ByteBuffer payload) {
+        send(to, verb, MessagingVersion.OLDEST, payload);
+    }
+
+    /// Sends a one-way message whose payload is encoded for `version`.
+    public void send(Endpoint to, Verb verb, int version, ByteBuffer payload) {
         if (!closed) {
             long deadline = nanoTime.getAsLong() + verb.lifeNanos();
-            send(to, verb, Message.Kind.ONE_WAY, 0, deadline, payload);
+            send(to, verb, version, Message.Kind.ONE_WAY, 0, deadline, payload);
         }
     }
 
@@ -133,7 +153,19 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             long timeoutNanos,
             Executor executor,
             ResponseHandler handler) {
-        requestOne(to, verb, payload, timeoutNanos, executor, handler);
+        requestOne(to, verb, MessagingVersion.OLDEST, payload, timeoutNanos, executor, handler);
+    }
+
+    /// Sends a request whose payload is encoded for `version`, as its response will be.
+    public void request(
+            Endpoint to,
+            Verb verb,
+            int version,
+            ByteBuffer payload,
+            long timeoutNanos,
+            Executor executor,
+            ResponseHandler handler) {
+        requestOne(to, verb, version, payload, timeoutNanos, executor, handler);
     }
 
     /// Sends a request whose handler runs where its answer arrives, on an event loop, or where its
@@ -144,12 +176,25 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             ByteBuffer payload,
             long timeoutNanos,
             ResponseHandler handler) {
-        requestOne(to, verb, payload, timeoutNanos, null, handler);
+        requestOne(to, verb, MessagingVersion.OLDEST, payload, timeoutNanos, null, handler);
+    }
+
+    /// Sends a request whose payload is encoded for `version`, as its response will be. The handler must
+    /// not block.
+    public void request(
+            Endpoint to,
+            Verb verb,
+            int version,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        requestOne(to, verb, version, payload, timeoutNanos, null, handler);
     }
 
     private void requestOne(
             Endpoint to,
             Verb verb,
+            int version,
             ByteBuffer payload,
             long timeoutNanos,
             @Nullable Executor executor,
@@ -161,7 +206,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             timer.after(0, () -> failClosed(id)); // not within this call
             return;
         }
-        send(to, verb, Message.Kind.REQUEST, id, deadline, payload);
+        send(to, verb, version, Message.Kind.REQUEST, id, deadline, payload);
     }
 
     /// Sends one request to several nodes with one message: the first node passes it on to the others, and
@@ -177,9 +222,20 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             ByteBuffer payload,
             long timeoutNanos,
             ResponseHandler handler) {
+        requestByWayOfFirst(nodes, verb, MessagingVersion.OLDEST, payload, timeoutNanos, handler);
+    }
+
+    /// Sends a forwarded request whose payload is encoded for `version`, which all of the nodes must support.
+    public void requestByWayOfFirst(
+            List<Endpoint> nodes,
+            Verb verb,
+            int version,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
         int count = nodes.size();
         if (count == 1) {
-            requestOne(nodes.getFirst(), verb, payload, timeoutNanos, null, handler);
+            requestOne(nodes.getFirst(), verb, version, payload, timeoutNanos, null, handler);
             return;
         }
         Route route = new Route.Onward(nodes.subList(1, count));
@@ -202,15 +258,17 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                 nodes.getFirst(),
                 new Message(
                         verb,
+                        version,
                         Message.Kind.REQUEST,
                         id,
                         epoch.getAsLong(),
                         deadline,
                         payload,
-                        route));
+                        route,
+                        null));
     }
 
-    /// Answers a request.
+    /// Answers a request with a payload that is encoded for the request's version.
     public void respond(Endpoint to, Message request, ByteBuffer payload) {
         answer(to, request, Message.Kind.RESPONSE, payload);
     }
@@ -239,6 +297,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         Message answer =
                 new Message(
                         request.verb(),
+                        request.version(),
                         kind,
                         request.id(),
                         epoch.getAsLong(),
@@ -256,11 +315,12 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private void send(
             Endpoint to,
             Verb verb,
+            int version,
             Message.Kind kind,
             long id,
             long deadlineNanos,
             ByteBuffer payload) {
-        post(to, new Message(verb, kind, id, epoch.getAsLong(), deadlineNanos, payload));
+        post(to, new Message(verb, version, kind, id, epoch.getAsLong(), deadlineNanos, payload));
     }
 
     private void post(Endpoint to, Message message) {
@@ -335,12 +395,14 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                     node,
                     new Message(
                             message.verb(),
+                            message.version(),
                             message.kind(),
                             id,
                             message.epoch(),
                             message.deadlineNanos(),
                             message.payload(),
-                            route));
+                            route,
+                            null));
         }
     }
 
@@ -457,6 +519,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             send(
                     to,
                     response.verb(),
+                    response.version(),
                     Message.Kind.FAILURE,
                     response.id(),
                     response.deadlineNanos(),

@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// [#accept] by whoever listens. Any thread.
 public final class NettyTransport implements MessageTransport, AutoCloseable {
     /// Newest version of the frames that is spoken here.
-    public static final int VERSION = Handshake.VERSION;
+    public static final int VERSION = MessagingVersion.CURRENT;
 
     private static final Logger LOG = LoggerFactory.getLogger(NettyTransport.class);
     private static final WriteBufferWaterMark WATER_MARKS =
@@ -114,6 +114,15 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
             return;
         }
         peer(to).send(message, loops.current());
+    }
+
+    @Override
+    public int versionOf(Endpoint endpoint) {
+        Peer peer = peers.get(endpoint);
+        if (peer != null) {
+            return peer.version();
+        }
+        return endpoint.equals(shared.self()) ? MessagingVersion.CURRENT : MessagingVersion.OLDEST;
     }
 
     private Peer peer(Endpoint endpoint) {

@@ -45,13 +45,19 @@ final class OutboundConnection extends ByteToMessageDecoder {
         if (reply.status() != Handshake.Status.WELCOME) {
             lane.failed(attempt, DropReason.REFUSED, reply.reason());
             var _ = context.close();
-        } else if (reply.version() != Handshake.VERSION) {
+        } else if (reply.version() < MessagingVersion.OLDEST
+                || reply.version() > greeting.newest()) {
             throw new MessagingFormatException(
-                    "it wants version %d of messages, this node offered %d"
-                            .formatted(reply.version(), Handshake.VERSION));
+                    "it wants version %d of messages, this node offered %d to %d"
+                            .formatted(
+                                    reply.version(), MessagingVersion.OLDEST, greeting.newest()));
         } else {
             welcome = true;
-            lane.connected(attempt, context.channel(), greeting.compress() && reply.compress());
+            lane.connected(
+                    attempt,
+                    context.channel(),
+                    reply.version(),
+                    greeting.compress() && reply.compress());
             var _ = context.pipeline().remove(this);
         }
     }

@@ -13,6 +13,7 @@ import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import java.net.ConnectException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ final class OutboundLane {
     private final int number;
     private final InboundConnections readers;
     private final OutboundQueue queue;
+    private final IntConsumer onNegotiated;
 
     // Of the event loop.
     private final Backoff backoff;
@@ -48,12 +50,14 @@ final class OutboundLane {
     private @Nullable Channel channel;
     private volatile @Nullable String lastFailure; // others may look
     private int attempt; // tells timers of earlier attempts apart
+    private int version; // negotiated for the current connection
     private boolean compress;
     private boolean sweeping;
     private long connectedNanos;
 
     /// @param number of this connection among those of the same lane
     /// @param readers know the connections that are read from
+    /// @param onNegotiated receives the version of each new connection
     OutboundLane(
             TransportShared shared,
             Endpoint to,
@@ -62,7 +66,9 @@ final class OutboundLane {
             EventLoop loop,
             LaneCounters counters,
             ByteBudget budget,
-            InboundConnections readers) {
+            InboundConnections readers,
+            IntConsumer onNegotiated) {
+        this.onNegotiated = onNegotiated;
         this.shared = shared;
         this.to = to;
         this.lane = lane;
@@ -160,7 +166,7 @@ final class OutboundLane {
     }
 
     /// The other side welcomes this node.
-    void connected(int ofAttempt, Channel made, boolean compressing) {
+    void connected(int ofAttempt, Channel made, int negotiated, boolean compressing) {
         if (ofAttempt != attempt || state != State.CONNECTING) {
             var _ = made.close();
             return;
@@ -168,6 +174,8 @@ final class OutboundLane {
         counters.connections.increment();
         state = State.CONNECTED;
         lastFailure = null;
+        version = negotiated;
+        onNegotiated.accept(negotiated);
         compress = compressing;
         connectedNanos = shared.nanoTime().getAsLong();
         LOG.debug("Connected to {} ({})", to, lane);
@@ -175,7 +183,7 @@ final class OutboundLane {
         var _ =
                 made.pipeline()
                         .addLast(new Watcher(ofAttempt))
-                        .addLast(readers.answers(to, lane, made, counters));
+                        .addLast(readers.answers(to, lane, negotiated, made, counters));
         drain();
     }
 
@@ -271,7 +279,7 @@ final class OutboundLane {
     private void write(boolean everything) {
         Channel target = channel;
         if (target != null) {
-            queue.write(target, compress, everything);
+            queue.write(target, version, compress, everything);
         }
     }
 

@@ -135,12 +135,13 @@ final class OutboundQueue {
 
     /// Writes what the connection has room for, and flushes.
     ///
+    /// @param version negotiated for the connection; messages encoded for a newer one are dropped
     /// @param everything whether there is room or not
-    void write(Channel target, boolean compress, boolean everything) {
+    void write(Channel target, int version, boolean compress, boolean everything) {
         boolean wrote = false;
         long now = shared.nanoTime().getAsLong();
         while (everything || target.isWritable()) {
-            Buffer buffer = fill(target, compress, now);
+            Buffer buffer = fill(target, version, compress, now);
             if (buffer == null) {
                 break;
             }
@@ -186,7 +187,7 @@ final class OutboundQueue {
     }
 
     /// Null if nothing waits.
-    private @Nullable Buffer fill(Channel target, boolean compress, long now) {
+    private @Nullable Buffer fill(Channel target, int version, boolean compress, long now) {
         Buffer buffer = null;
         while (buffer == null || buffer.bytes < BUFFER_BYTES) {
             Message message = queue.poll();
@@ -198,6 +199,11 @@ final class OutboundQueue {
                 continue;
             }
             long bytes = bytes(message);
+            if (message.version() > version) { // the peer was rolled back after it was encoded
+                giveBack(bytes);
+                tell(message, DropReason.REFUSED, MessagingVersion.tooNew(message, version));
+                continue;
+            }
             if (buffer == null) {
                 long expected = Math.clamp(budget.used(), 256, BUFFER_BYTES);
                 int capacity = (int) Math.max(bytes, expected);

@@ -17,6 +17,7 @@ final class Peer {
     private final Map<Lane, LaneCounters> counters = new EnumMap<>(Lane.class);
     private final Map<Lane, ByteBudget> budgets = new EnumMap<>(Lane.class);
     private final OutboundLane[] small; // by loop
+    private volatile int version = MessagingVersion.OLDEST;
 
     Peer(Endpoint endpoint, TransportShared shared, Loops loops, InboundConnections readers) {
         this.endpoint = endpoint;
@@ -38,7 +39,8 @@ final class Peer {
                                 loops.get(first + i),
                                 counted,
                                 budget,
-                                readers));
+                                readers,
+                                this::negotiated));
             }
             lanes.put(lane, List.copyOf(made));
         }
@@ -59,6 +61,16 @@ final class Peer {
     /// Why it cannot be reached; null if it can, or nothing urgent was sent to it.
     @Nullable String lastFailure() {
         return all(Lane.URGENT).getFirst().lastFailure();
+    }
+
+    /// The version of the latest handshake in either direction; the oldest version before the first one.
+    int version() {
+        return version;
+    }
+
+    /// A restarted peer makes new connections, so this notices both an upgrade and a rollback.
+    void negotiated(int negotiated) {
+        version = negotiated;
     }
 
     LaneCounters counters(Lane lane) {

@@ -9,6 +9,31 @@
 /// To add a verb: a constant in `Verb` with a number of its own, and a handler that is registered before
 /// the node listens.
 ///
+/// # Versions
+///
+/// Each connection negotiates a [io.helenus.engine.messaging.MessagingVersion]: the lower of the two nodes'
+/// newest versions. A restarted peer makes new connections, so an upgrade or a rollback is noticed with the
+/// first handshake. Until then, and before any contact, a peer counts as having its last known or the
+/// oldest version.
+///
+/// Each message also carries the version that its payload is encoded for, because it may be queued across
+/// a reconnect or forwarded by a third node. It keeps that version all the way, and its response has the
+/// same one. A message that is too new for its connection is dropped as refused and never sent.
+///
+/// To change a payload, keep the old layout for the old versions:
+///
+/// | who | does |
+/// |---|---|
+/// | sender | `int v = messenger.versionOf(peer)`, encodes for `v`, and passes `v` to `send` or `request` |
+/// | receiver | decodes by `message.version()`, and encodes the response for that same version |
+/// | sender | decodes the response by `response.version()` |
+///
+/// The methods without a version send the oldest one, which suits every payload that has never changed. A
+/// new verb needs no version: an older peer fails the request with `UNKNOWN_VERB`. Bytes that are stored and
+/// sent later (hints, the batchlog, metadata log entries) and behaviour that all nodes must share are gated
+/// on the cluster's feature level instead (see [io.helenus.engine.cluster]). Streaming connections read their
+/// version from `Hello.versionOf`. Add a version only if the current one has been released.
+///
 /// # Threads
 ///
 /// A messenger may be used by any thread. Handlers and callbacks run on the executors that they were
@@ -79,14 +104,16 @@
 /// | magic    |     4 | `HELN`                                                                   |
 /// | version  |     1 | 1                                                                        |
 /// | kind     |     1 | 1 streaming, 2 messages                                                  |
-/// | reserved |     2 | 0                                                                        |
+/// | offer    |     1 | streaming: the sender's newest internode version (0 means 2); else 0     |
+/// | reserved |     1 | 0                                                                        |
 ///
 /// | answer   | bytes | meaning                                                                  |
 /// |----------|------:|--------------------------------------------------------------------------|
 /// | magic    |     4 | `HELN`                                                                   |
 /// | version  |     1 | the highest that the node speaks                                         |
 /// | status   |     1 | 0 accepted, 1 unknown version, 2 unknown kind                            |
-/// | reserved |     2 | 0                                                                        |
+/// | chosen   |     1 | the lower of the offer and the node's newest internode version           |
+/// | reserved |     1 | 0                                                                        |
 ///
 /// For messages, each side then sends one part of the handshake, the connecting one with its hello
 /// already. A *string* is a u16 length and UTF-8; an *address* is a u8 4 or 16, so many bytes, u16 port.
@@ -95,7 +122,7 @@
 /// |-----------|------:|-------------------------------------------------------------------------|
 /// | length    |     2 | of what follows, checksum included, at most 1024                        |
 /// | oldest    |     1 | version of messages that the sender speaks, 2                           |
-/// | newest    |     1 | version of messages that the sender speaks, 2                           |
+/// | newest    |     1 | version of messages that the sender speaks, 3                           |
 /// | lane      |     1 | 0 urgent, 1 small, 2 large                                              |
 /// | number    |     2 | of the connection among those of its lane                               |
 /// | flags     |     1 | 1 the sender would compress                                             |
@@ -115,7 +142,8 @@
 /// | checksum  |     4 | CRC32C of all before                                                    |
 ///
 /// The versions stand at the same place in every version of the greeting, so that a later one can be
-/// told that there is no common one. After `welcome` both sides send frames, the accepting one only
+/// told that there is no common one. A node of version 2 rejects a greeting with further fields, but ignores
+/// unknown flags and further fields of a reply; later nodes ignore further fields from a newer peer. After `welcome` both sides send frames, the accepting one only
 /// answers:
 ///
 /// | frame     |  at | bytes | meaning                                                           |
@@ -124,7 +152,8 @@
 /// | plain     |   4 |     4 | length of the payload before it was compressed                    |
 /// | verb      |   8 |     2 | see `Verb`; one that is not known is passed over                  |
 /// | kind      |  10 |     1 | 1 one-way, 2 request, 3 response, 4 failure                       |
-/// | flags     |  11 |     1 | 1 the payload is an LZ4 block, 2 it begins with a route           |
+/// | flags     |  11 |     1 | 1 the payload is an LZ4 block, 2 it begins with a route;          |
+/// |           |     |       | the high four bits are the payload's version minus 2              |
 /// | id        |  12 |     8 | of the request; 0 if one-way                                      |
 /// | epoch     |  20 |     8 | of the sender's metadata log                                      |
 /// | sent      |  28 |     8 | nanoseconds of the sender's monotonic clock                       |

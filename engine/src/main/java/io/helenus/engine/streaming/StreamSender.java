@@ -25,6 +25,7 @@ public final class StreamSender implements AutoCloseable {
     private final Socket socket;
     private final DataInputStream in;
     private final OutputStream out;
+    private int version;
     private final ByteWriter frame = new ByteWriter(StreamFormat.DATA_BYTES + 64);
     private final byte[] buffer = new byte[StreamFormat.DATA_BYTES];
 
@@ -113,6 +114,12 @@ public final class StreamSender implements AutoCloseable {
                                     .formatted(answer[4], Hello.VERSION)
                             : "the node does not take streams");
         }
+        version = Hello.versionOf(answer);
+    }
+
+    /// The [io.helenus.engine.messaging.MessagingVersion] negotiated with the node.
+    public int version() {
+        return version;
     }
 
     private void write(ByteWriter bytes) throws IOException {

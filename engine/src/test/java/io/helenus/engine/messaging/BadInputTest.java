@@ -237,7 +237,7 @@ final class BadInputTest {
     @Test
     void versionsOfMessagesWithoutACommonOne() throws IOException {
         byte[] greeting = bytes(Handshake.encode(greeting(Lane.SMALL)));
-        greeting[2] = 3;
+        greeting[2] = 4;
         greeting[3] = 9;
         int end = greeting.length - Integer.BYTES;
         ByteBuffer.wrap(greeting).putInt(end, Frame.crc(ByteBuffer.wrap(greeting, 0, end)));
@@ -247,7 +247,7 @@ final class BadInputTest {
             Reply reply = reply(untilClosed(socket));
             assertThat(reply.status()).isEqualTo(Status.NO_COMMON_VERSION);
             assertThat(reply.reason())
-                    .isEqualTo("it speaks versions 3 to 9 of messages, this node 2 to 2");
+                    .isEqualTo("it speaks versions 4 to 9 of messages, this node 2 to 3");
         }
     }
 

@@ -43,7 +43,7 @@ final class HandshakeTest {
                 .isEqualTo(
                         "0028" // what follows
                                 + "02" // oldest
-                                + "02" // newest
+                                + "03" // newest
                                 + "02" // large
                                 + "0201" // connection 513
                                 + "01" // compressed
@@ -117,8 +117,8 @@ final class HandshakeTest {
 
     @Test
     void otherVersionsAreNamed() {
-        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {3, 4})))
-                .isEqualTo("it speaks versions 3 to 4 of messages, this node 2 to 2");
+        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {4, 5})))
+                .isEqualTo("it speaks versions 4 to 5 of messages, this node 2 to 3");
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 0}))).isNotNull();
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 9}))).isNull();
     }

@@ -110,7 +110,7 @@ final class UnwelcomePeersTest {
                         "messages of later versions only",
                         hello + greetingOfVersions(9, 12),
                         accepted,
-                        "it speaks versions 9 to 12 of messages, this node 2 to 2"),
+                        "it speaks versions 9 to 12 of messages, this node 2 to 3"),
                 new Stranger(
                         "garbage after a good beginning",
                         hello + "\0(Dear Sir or Madam, may I ask for a moment of your time?",

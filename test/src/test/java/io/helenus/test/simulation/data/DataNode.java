@@ -6,6 +6,7 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.schema.Schema;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -26,6 +27,10 @@ final class DataNode {
     final int index;
     final Endpoint endpoint;
     final CrashingDisk disk;
+
+    /// The newest internode version that its next process offers; a scenario lowers it to model an older release.
+    int messagingVersion = MessagingVersion.CURRENT;
+
     private final ClusterNode registration;
     private final DataCluster cluster;
     private final Simulation simulation;

@@ -467,10 +467,11 @@ final class NodeProcess {
     void receive(Endpoint from, Message sent, byte[] payload, long deadlineNanos) {
         run(() -> {
             long left = deadlineNanos - simulation.nowNanos();
-            if (left >= 0 && transport.isStarted()) {
+            if (left >= 0 && transport.isStarted() && transport.accepts(from, sent)) {
                 Message message =
                         new Message(
                                 sent.verb(),
+                                sent.version(),
                                 sent.kind(),
                                 sent.id(),
                                 sent.epoch(),

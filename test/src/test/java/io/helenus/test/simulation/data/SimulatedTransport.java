@@ -2,14 +2,18 @@ package io.helenus.test.simulation.data;
 
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.MessageTransport;
+import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// What a process sends, and what it gets, until it ends.
 final class SimulatedTransport implements MessageTransport {
     private final DataCluster cluster;
     private final NodeProcess process;
+    private final Map<Endpoint, Integer> negotiated = new HashMap<>();
     private @Nullable Receiver receiver;
 
     SimulatedTransport(DataCluster cluster, NodeProcess process) {
@@ -53,6 +57,10 @@ final class SimulatedTransport implements MessageTransport {
             drop(to, message, DropReason.UNREACHABLE);
             return;
         }
+        if (target.isRunning() && message.version() > negotiate(to)) {
+            drop(to, message, DropReason.REFUSED);
+            return;
+        }
         if (cluster.loses(message)) {
             return;
         }
@@ -70,6 +78,23 @@ final class SimulatedTransport implements MessageTransport {
         if (cluster.breaksConnection()) { // it may have arrived all the same
             drop(to, message, DropReason.CONNECTION_LOST);
         }
+    }
+
+    @Override
+    public int versionOf(Endpoint peer) {
+        return negotiated.getOrDefault(peer, MessagingVersion.OLDEST);
+    }
+
+    /// Whether an arriving message is readable here; it is not if the node was rolled back meanwhile.
+    boolean accepts(Endpoint from, Message message) {
+        return message.version() <= negotiate(from);
+    }
+
+    /// Stands for the handshake: every contact tells the peer's version.
+    private int negotiate(Endpoint peer) {
+        int version = Math.min(process.node.messagingVersion, cluster.at(peer).messagingVersion);
+        negotiated.put(peer, version);
+        return version;
     }
 
     /// Tells the process later that a message is not known to arrive.

@@ -1,0 +1,25 @@
+package io.helenus.engine.messaging;
+
+/// The versions of the internode protocol. Two nodes use the lower of their newest versions; the package
+/// documentation explains how a change to a message is gated on it.
+public final class MessagingVersion {
+    /// The first released version.
+    public static final int V2 = 2;
+
+    /// Adds the version of each payload to its frame.
+    public static final int V3 = 3;
+
+    /// The oldest version that this release supports.
+    public static final int OLDEST = V2;
+
+    /// The newest version that this release supports.
+    public static final int CURRENT = V3;
+
+    private MessagingVersion() {}
+
+    /// Why a message is not sent on a connection that has negotiated an older version.
+    public static String tooNew(Message message, int negotiated) {
+        return "%s is encoded for internode version %d, but the peer supports only version %d"
+                .formatted(message.verb(), message.version(), negotiated);
+    }
+}
