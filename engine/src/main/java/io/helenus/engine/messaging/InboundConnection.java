@@ -115,6 +115,10 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
         return lane;
     }
 
+    int version() {
+        return version;
+    }
+
     /// On any thread.
     void close() {
         var _ = channel.close();

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The connections that other nodes have made, and those of this node, as far as they are read from. Any
@@ -92,6 +93,13 @@ final class InboundConnections {
                 connection.close();
             }
         }
+    }
+
+    /// Closes the connections, in both directions, that negotiated an older version.
+    void closeOlderThan(int version) {
+        Stream.concat(all.stream(), answering.stream())
+                .filter(connection -> connection.version() < version)
+                .forEach(InboundConnection::close);
     }
 
     /// Ends all, after the answers that there are.

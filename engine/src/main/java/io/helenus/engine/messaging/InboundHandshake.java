@@ -94,7 +94,8 @@ final class InboundHandshake extends ByteToMessageDecoder {
                     "its address is %s, %s looks for %s"
                             .formatted(shared.self(), greeting.from(), greeting.to()));
         }
-        return null;
+        String tooOld = shared.tooOld(greeting.from(), greeting.newest());
+        return tooOld == null ? null : no(Status.NO_COMMON_VERSION, tooOld);
     }
 
     private static Reply no(Status status, String reason) {

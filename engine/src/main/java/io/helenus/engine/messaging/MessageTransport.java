@@ -23,6 +23,9 @@ public interface MessageTransport {
         return MessagingVersion.CURRENT;
     }
 
+    /// Refuses peers that do not support this [MessagingVersion] from now on.
+    default void requireVersion(int oldest) {}
+
     /// Where messages arrive. Called on any thread, never within [MessageTransport#send]; it must not
     /// block.
     interface Receiver {

@@ -119,6 +119,11 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         return transport.versionOf(peer);
     }
 
+    /// Refuses peers that do not support this [MessagingVersion] from now on.
+    public void requireVersion(int oldest) {
+        transport.requireVersion(oldest);
+    }
+
     /// The newest [MessagingVersion] that all of these peers support.
     public int versionOf(List<Endpoint> peers) {
         int version = MessagingVersion.CURRENT;

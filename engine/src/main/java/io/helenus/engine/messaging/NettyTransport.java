@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -77,6 +78,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                         new LogLimiter(nanoTime),
                         new ByteBudget(options.queueBytesTotalMax()),
                         new ByteBudget(options.inboundBytesTotalMax()),
+                        new AtomicInteger(MessagingVersion.OLDEST),
                         new CompletableFuture<>());
         loops = new Loops(sockets.loops());
         ownBudget = new ByteBudget(options.queueBytesMax());
@@ -119,10 +121,18 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
     @Override
     public int versionOf(Endpoint endpoint) {
         Peer peer = peers.get(endpoint);
+        int oldest = shared.oldestVersion().get();
         if (peer != null) {
-            return peer.version();
+            return Math.max(oldest, peer.version());
         }
-        return endpoint.equals(shared.self()) ? MessagingVersion.CURRENT : MessagingVersion.OLDEST;
+        return endpoint.equals(shared.self()) ? MessagingVersion.CURRENT : oldest;
+    }
+
+    @Override
+    public void requireVersion(int oldest) {
+        if (shared.oldestVersion().getAndAccumulate(oldest, Math::max) < oldest) {
+            inbound.closeOlderThan(oldest);
+        }
     }
 
     private Peer peer(Endpoint endpoint) {

@@ -171,6 +171,11 @@ final class OutboundLane {
             var _ = made.close();
             return;
         }
+        String tooOld = shared.tooOld(to, negotiated);
+        if (tooOld != null) {
+            failed(ofAttempt, DropReason.REFUSED, tooOld);
+            return;
+        }
         counters.connections.increment();
         state = State.CONNECTED;
         lastFailure = null;

@@ -3,6 +3,7 @@ package io.helenus.engine.messaging;
 import io.helenus.gossip.Endpoint;
 import io.netty.bootstrap.Bootstrap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param random guarded by itself
 /// @param outbound bytes of all queues, urgent ones not counted
 /// @param inbound bytes of all messages that are not handled, urgent ones not counted
+/// @param oldestVersion that a peer may have; it rises with the cluster's feature level
 /// @param receiver complete once there is one
 record TransportShared(
         String clusterName,
@@ -25,7 +27,18 @@ record TransportShared(
         LogLimiter limiter,
         ByteBudget outbound,
         ByteBudget inbound,
+        AtomicInteger oldestVersion,
         CompletableFuture<MessageTransport.Receiver> receiver) {
+
+    /// Why a node whose newest version is this one is refused; null if it is not.
+    @Nullable String tooOld(Endpoint peer, int version) {
+        int oldest = oldestVersion.get();
+        return version >= oldest
+                ? null
+                : ("the Helenus release of %s is too old for this cluster: it supports internode version %d,"
+                                + " and the cluster's feature level requires version %d; upgrade that node")
+                        .formatted(peer, version, oldest);
+    }
 
     MessageTransport.@Nullable Receiver receiverNow() {
         return receiver.getNow(null);

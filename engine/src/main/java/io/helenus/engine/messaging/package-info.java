@@ -14,7 +14,7 @@
 /// Each connection negotiates a [io.helenus.engine.messaging.MessagingVersion]: the lower of the two nodes'
 /// newest versions. A restarted peer makes new connections, so an upgrade or a rollback is noticed with the
 /// first handshake. Until then, and before any contact, a peer counts as having its last known or the
-/// oldest version.
+/// oldest version. Once the cluster's feature level has risen, the handshake refuses peers that are too old for it.
 ///
 /// Each message also carries the version that its payload is encoded for, because it may be queued across
 /// a reconnect or forwarded by a third node. It keeps that version all the way, and its response has the

@@ -126,6 +126,28 @@ final class VersionNegotiationTest {
         }
     }
 
+    @Test
+    void aPeerBelowTheRequiredVersionIsDisconnectedAndRefusedWithTheReason() throws Exception {
+        Endpoint other = TestPeer.free("127.0.0.2");
+        try (TestPeer node = TestPeer.start(TestPeer.free("127.0.0.1"));
+                Socket early = new Socket(node.address().getAddress(), node.address().getPort());
+                Socket late = new Socket(node.address().getAddress(), node.address().getPort())) {
+            Greeting old = new Greeting(V2, Lane.URGENT, 0, false, "test", other, node.self());
+            write(early, Hello.hello(Hello.MESSAGES));
+            write(early, Handshake.encode(old));
+            var _ = readHandshake(early.getInputStream());
+
+            node.transport.requireVersion(CURRENT);
+
+            assertThat(early.getInputStream().read()).isEqualTo(-1);
+            write(late, Hello.hello(Hello.MESSAGES));
+            write(late, Handshake.encode(old));
+            Reply reply = Handshake.reply(readHandshake(late.getInputStream()));
+            assertThat(reply.status()).isEqualTo(Handshake.Status.NO_COMMON_VERSION);
+            assertThat(reply.reason()).contains(other + " is too old", "upgrade that node");
+        }
+    }
+
     private static Socket acceptFrom(ServerSocket listener, Endpoint sender) throws IOException {
         while (true) {
             Socket socket = listener.accept();
