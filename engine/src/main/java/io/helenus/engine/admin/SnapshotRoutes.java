@@ -1,6 +1,8 @@
 package io.helenus.engine.admin;
 
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.json.Json;
+import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
@@ -8,6 +10,7 @@ import io.helenus.engine.storage.Snapshot;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableImport;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.streaming.OwnershipCheck;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -31,13 +34,19 @@ final class SnapshotRoutes {
     private static final long SECONDS_MIN = 60;
     private static final long SECONDS_MAX = 100L * 366 * 24 * 3600;
 
+    private final NodeControl node;
     private final StorageEngine storage;
     private final TableSelection tables;
     private final LongSupplier wallMillis;
     private final Object taking = new Object(); // held while files are looked for and taken in
 
     /// @param wallMillis milliseconds since 1970, for the names of snapshots
-    SnapshotRoutes(StorageEngine storage, TableSelection tables, LongSupplier wallMillis) {
+    SnapshotRoutes(
+            NodeControl node,
+            StorageEngine storage,
+            TableSelection tables,
+            LongSupplier wallMillis) {
+        this.node = node;
         this.storage = storage;
         this.tables = tables;
         this.wallMillis = wallMillis;
@@ -74,6 +83,7 @@ final class SnapshotRoutes {
                         "directories",
                         "keep_repaired",
                         "no_verify",
+                        "no_tokens",
                         "copy"),
                 AdminRoute.change(
                         "POST", "/v1/discard", this::discard, "keyspace", "table", "file"),
@@ -251,16 +261,31 @@ final class SnapshotRoutes {
 
     // ---- Files from elsewhere
 
-    private TableImport importer(TableSelection.Stored table) {
-        return table.store()
-                .importer()
-                .checkingHeaders(header ->
-                        SchemaHeader.requireFits(SchemaHeader.decode(header), table.schema()));
+    /// @param checksTokens whether a file with rows that the node does not own is refused
+    private TableImport importer(TableSelection.Stored table, boolean checksTokens) {
+        TableImport importer =
+                table.store()
+                        .importer()
+                        .checkingHeaders(header ->
+                                SchemaHeader.requireFits(
+                                        SchemaHeader.decode(header), table.schema()));
+        ClusterState state = node.cluster().state();
+        KeyspaceSchema keyspace = state.schema().keyspace(table.schema().keyspace());
+        if (!checksTokens || keyspace == null) {
+            return importer;
+        }
+        return importer.checkingContent(
+                new OwnershipCheck(
+                        state,
+                        keyspace,
+                        node.info().hostId(),
+                        "'helenus bulk load' sends each row to its replicas, and 'helenus node import"
+                                + " --no-tokens' imports the file here regardless"));
     }
 
     private Json refresh(AdminRequest request) throws IOException {
         TableSelection.Stored table = tables.one(request);
-        TableImport importer = importer(table);
+        TableImport importer = importer(table, true);
         synchronized (taking) {
             Map<Path, String> refused = new TreeMap<>();
             List<SSTable> added = importer.moveFit(importer.foundInPlace(), refused);
@@ -281,7 +306,7 @@ final class SnapshotRoutes {
         Map<String, Json> failed = new TreeMap<>();
         for (String directory : directories) {
             TableImport importer =
-                    importer(table)
+                    importer(table, !request.flag("no_tokens"))
                             .keepingRepaired(request.flag("keep_repaired"))
                             .verifying(!request.flag("no_verify"));
             try {

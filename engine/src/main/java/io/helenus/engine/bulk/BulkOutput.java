@@ -86,6 +86,19 @@ final class BulkOutput implements AutoCloseable {
         to.append(kind, key, keyOffset, keyLength, value, valueOffset, valueLength);
     }
 
+    /// Appends the range deletion boundary that a cursor is at. It never starts a second file.
+    void appendBoundary(RowCursor at) throws IOException {
+        SSTableWriter to = writer == null ? begin() : writer;
+        to.appendBoundary(
+                at.keyArray(),
+                at.keyOffset(),
+                at.keyLength(),
+                at.beforeTimestamp(),
+                at.beforeDeletionTime(),
+                at.afterTimestamp(),
+                at.afterDeletionTime());
+    }
+
     private SSTableWriter begin() throws IOException {
         Path begun = directory.file("%d-%d.sst.tmp".formatted(number, written.size()));
         SSTableWriter opened = new SSTableWriter(files.create(begun), options, schemaHeader);

@@ -7,6 +7,7 @@ import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableWriter;
+import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.TokensCursor;
 import java.io.IOException;
@@ -41,17 +42,21 @@ public record SSTablePart(BulkEnvironment environment, TableSchema table, TokenR
         }
     }
 
+    /// Whether the file has a partition in the ranges. Unlike [#extent], this is exact.
+    public boolean hasRows(Path source) throws IOException {
+        try (SSTableReader reader = open(source);
+                TokensCursor cursor = cursor(reader)) {
+            return cursor.next() != RowCursor.Kind.END;
+        }
+    }
+
     /// Writes what is owned.
     ///
     /// @param target a file that does not exist yet
     /// @return false if it was nothing; then there is no file
     public boolean write(Path source, Path target) throws IOException {
         try (SSTableReader reader = open(source);
-                TokensCursor cursor =
-                        new TokensCursor(
-                                new SSTableCursor().openAll(reader, false, ReadMode.SCAN),
-                                owned.first(),
-                                owned.last());
+                TokensCursor cursor = cursor(reader);
                 SSTableWriter writer =
                         new SSTableWriter(
                                 environment.files().create(target),
@@ -66,6 +71,13 @@ public record SSTablePart(BulkEnvironment environment, TableSchema table, TokenR
             var _ = writer.finish();
             return true;
         }
+    }
+
+    private TokensCursor cursor(SSTableReader reader) {
+        return new TokensCursor(
+                new SSTableCursor().openAll(reader, false, ReadMode.SCAN),
+                owned.first(),
+                owned.last());
     }
 
     private SSTableReader open(Path source) throws IOException {

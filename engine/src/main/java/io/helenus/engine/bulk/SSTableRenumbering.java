@@ -33,6 +33,9 @@ public final class SSTableRenumbering {
 
     private static final int BUFFERS = 2;
 
+    /// Number of the output for deletions, above those of the sorted token ranges.
+    private static final int DELETIONS_OUTPUT = Integer.MAX_VALUE;
+
     private final BulkEnvironment environment;
     private final TableSchema target;
     private final long memoryBytes;
@@ -53,28 +56,38 @@ public final class SSTableRenumbering {
     }
 
     /// @param directory for the new file; does not exist yet, or is empty
-    /// @return the new files
-    /// @throws IOException if the file has range deletions, or columns that the table does not have
+    /// @return the new files; range and partition deletions, which name no columns, are in the first
+    /// @throws IOException if the file has columns that the table does not have
     public List<BulkSummary.File> run(Path source, Path directory) throws IOException {
         BlockCache cache = new BlockCache(CACHE_BYTES, Runnable::run);
         try (SSTableReader reader = SSTableReader.open(environment.files(), source, cache)) {
             numbers = numbers(source, SchemaHeader.decode(reader.schemaHeader()));
             BulkTasks tasks = new BulkTasks(environment.executor(), directory);
-            try (BulkDirectory output = BulkDirectory.create(environment.files(), directory);
-                    SortingSink sink =
-                            new SortingSink(
-                                    new BulkFiles(environment, output, target, Long.MAX_VALUE),
-                                    tasks,
-                                    BUFFERS,
-                                    memoryBytes / BUFFERS,
-                                    environment.threads())) {
-                try {
-                    fill(sink, reader);
-                    return output.publish(sink.finish());
-                } finally {
-                    sink.abandon();
-                    tasks.awaitIdle();
-                }
+            try (BulkDirectory output = BulkDirectory.create(environment.files(), directory)) {
+                BulkFiles files = new BulkFiles(environment, output, target, Long.MAX_VALUE);
+                return output.publish(rewrite(reader, files, tasks));
+            }
+        }
+    }
+
+    private List<BulkOutput.Written> rewrite(SSTableReader reader, BulkFiles files, BulkTasks tasks)
+            throws IOException {
+        try (BulkOutput deletions = files.newOutput(DELETIONS_OUTPUT);
+                SortingSink sink =
+                        new SortingSink(
+                                files,
+                                tasks,
+                                BUFFERS,
+                                memoryBytes / BUFFERS,
+                                environment.threads())) {
+            try {
+                fill(sink, deletions, reader);
+                List<BulkOutput.Written> written = new ArrayList<>(deletions.finish());
+                written.addAll(sink.finish());
+                return written;
+            } finally {
+                sink.abandon();
+                tasks.awaitIdle();
             }
         }
     }
@@ -98,11 +111,16 @@ public final class SSTableRenumbering {
         return found;
     }
 
-    private void fill(SortingSink sink, SSTableReader reader) throws IOException {
+    private void fill(SortingSink sink, BulkOutput deletions, SSTableReader reader)
+            throws IOException {
         SortBuffer buffer = sink.takeBuffer();
         try (SSTableCursor cursor = new SSTableCursor().openAll(reader, false, ReadMode.SCAN)) {
             for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
-                add(kind, cursor, reader.path(), buffer);
+                if (kind == Kind.BOUNDARY) {
+                    deletions.appendBoundary(cursor);
+                    continue;
+                }
+                add(kind, cursor, buffer);
                 if (buffer.isFull()) {
                     buffer = sink.exchange(buffer);
                 }
@@ -111,7 +129,7 @@ public final class SSTableRenumbering {
         sink.addLast(buffer);
     }
 
-    private void add(Kind kind, RowCursor at, Path source, SortBuffer buffer) throws IOException {
+    private void add(Kind kind, RowCursor at, SortBuffer buffer) {
         key.clear().writeBytes(at.keyArray(), at.keyOffset(), at.keyLength());
         switch (kind) {
             case ROW -> {
@@ -129,9 +147,7 @@ public final class SSTableRenumbering {
                 }
                 key.setByte(column, number >>> Byte.SIZE).setByte(column + 1, number);
             }
-            case BOUNDARY, END ->
-                    throw new IOException(
-                            source + " has range deletions and cannot be numbered otherwise");
+            case BOUNDARY, END -> throw new IllegalArgumentException(kind + " is not an entry");
         }
         buffer.add(key, value);
     }

@@ -3,9 +3,12 @@ package io.helenus.engine.bulk;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Ranges of tokens, disjoint and ascending. Immutable.
 public final class TokenRanges {
+    public static final TokenRanges NONE = new TokenRanges(new long[0], new long[0]);
+
     private final long[] first;
     private final long[] last;
 
@@ -36,6 +39,10 @@ public final class TokenRanges {
                 spans.add(new Span(Long.MIN_VALUE, arc.to()));
             }
         }
+        return merge(spans);
+    }
+
+    private static TokenRanges merge(List<Span> spans) {
         spans.sort((a, b) -> Long.compare(a.first(), b.first()));
         long[] first = new long[spans.size()];
         long[] last = new long[spans.size()];
@@ -57,6 +64,52 @@ public final class TokenRanges {
 
     public boolean isAll() {
         return covers(Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    public boolean isEmpty() {
+        return first.length == 0;
+    }
+
+    public TokenRanges union(TokenRanges other) {
+        List<Span> spans = new ArrayList<>();
+        for (TokenRanges ranges : List.of(this, other)) {
+            for (int i = 0; i < ranges.first.length; i++) {
+                spans.add(new Span(ranges.first[i], ranges.last[i]));
+            }
+        }
+        return merge(spans);
+    }
+
+    public TokenRanges minus(TokenRanges other) {
+        return complement().union(other).complement();
+    }
+
+    /// The rest of the ring.
+    public TokenRanges complement() {
+        List<Span> gaps = new ArrayList<>();
+        for (int i = 0; i <= first.length; i++) {
+            boolean atStart = i == 0;
+            boolean atEnd = i == first.length;
+            if ((atStart || last[i - 1] < Long.MAX_VALUE) && (atEnd || first[i] > Long.MIN_VALUE)) {
+                gaps.add(
+                        new Span(
+                                atStart ? Long.MIN_VALUE : last[i - 1] + 1,
+                                atEnd ? Long.MAX_VALUE : first[i] - 1));
+            }
+        }
+        return merge(gaps);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof TokenRanges other
+                && Arrays.equals(first, other.first)
+                && Arrays.equals(last, other.last);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Arrays.hashCode(first) + Arrays.hashCode(last);
     }
 
     /// Whether all tokens from one to another, both included, are in here.

@@ -211,7 +211,7 @@ public final class Node implements AutoCloseable {
                     checks.imported(table);
                 });
         if (!alone) {
-            listenForNodes(engine, definitions); // and serve nobody before it is clear who is there
+            listenForNodes(opened); // and serve nobody before it is clear who is there
         }
         agreed.servingStop().requireServing();
         TraceSampling sampling = new TraceSampling(opened.random());
@@ -219,7 +219,7 @@ public final class Node implements AutoCloseable {
         serveClients(threads, requests, opened.guard());
         agreed.serving(nativeAddress());
         if (alone) {
-            listenForNodes(engine, definitions);
+            listenForNodes(opened);
         }
         startAdmin(
                 engine,
@@ -493,15 +493,17 @@ public final class Node implements AutoCloseable {
         return !agreed.hasOthers();
     }
 
-    private void listenForNodes(StorageEngine engine, NodeSchema definitions) throws IOException {
+    private void listenForNodes(OpenedNode opened) throws IOException {
         NodeInternode others = internode;
         if (others != null) {
             NodeStreams streams =
                     parts.add(
                             "streams",
                             new NodeStreams(
-                                    definitions,
-                                    engine,
+                                    opened.definitions(),
+                                    opened.stored().engine(),
+                                    opened.agreed().service(),
+                                    this::isUp,
                                     options.operations().roomBytesMin(),
                                     nanoTime));
             parts.add("requests of other nodes", loops::await);

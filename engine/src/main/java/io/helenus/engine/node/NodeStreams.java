@@ -1,5 +1,7 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -7,12 +9,15 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.streaming.StreamService;
 import io.helenus.engine.streaming.StreamTables;
+import io.helenus.gossip.Endpoint;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
+import java.util.UUID;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Files that other nodes and tools send to this one.
@@ -23,6 +28,8 @@ final class NodeStreams implements StreamTables, AutoCloseable {
 
     private final SchemaAuthority schemas;
     private final StorageEngine storage;
+    private final ClusterMetadata cluster;
+    private final Predicate<Endpoint> isUp;
     private final long roomBytesMin;
     private final ThreadPoolExecutor workers;
     private final StreamService service;
@@ -30,10 +37,14 @@ final class NodeStreams implements StreamTables, AutoCloseable {
     NodeStreams(
             SchemaAuthority schemas,
             StorageEngine storage,
+            ClusterMetadata cluster,
+            Predicate<Endpoint> isUp,
             long roomBytesMin,
             LongSupplier nanoTime) {
         this.schemas = schemas;
         this.storage = storage;
+        this.cluster = cluster;
+        this.isUp = isUp;
         this.roomBytesMin = roomBytesMin;
         workers =
                 new ThreadPoolExecutor(
@@ -70,6 +81,21 @@ final class NodeStreams implements StreamTables, AutoCloseable {
     @Override
     public long roomBytesMin() {
         return roomBytesMin;
+    }
+
+    @Override
+    public UUID hostId() {
+        return cluster.hostId();
+    }
+
+    @Override
+    public @Nullable ClusterState cluster() {
+        return cluster.current();
+    }
+
+    @Override
+    public boolean isUp(Endpoint other) {
+        return isUp.test(other);
     }
 
     @Override

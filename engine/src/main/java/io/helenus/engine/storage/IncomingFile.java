@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /// An SSTable that comes from elsewhere, byte by byte. It lies in the table's directory under a
@@ -49,20 +48,33 @@ public final class IncomingFile implements AutoCloseable {
     /// Checks all of it and puts it into the table, where it is visible at once and survives.
     ///
     /// @param expected CRC32C of all bytes, from where the file comes
-    /// @param headerCheck as in [TableImport#checkingHeaders]
+    /// @param checks an importer of the table
     /// @throws IllegalArgumentException if the file is damaged or not fit for the table
-    public SSTable finish(int expected, Consumer<byte[]> headerCheck) throws IOException {
+    public SSTable finish(int expected, TableImport checks) throws IOException {
+        verifyChecksum(expected);
+        file.force();
+        file.close();
+        SSTable added = checks.run(List.of(path)).getFirst();
+        close();
+        return added;
+    }
+
+    /// Checks the file as [#finish] does, passes its rows to a consumer, and deletes it.
+    public void read(int expected, TableImport checks, TableImport.RowConsumer consumer)
+            throws IOException {
+        verifyChecksum(expected);
+        file.close();
+        checks.read(path, consumer);
+        close();
+    }
+
+    private void verifyChecksum(int expected) {
         int found = (int) checksum.getValue();
         if (found != expected) {
             throw new IllegalArgumentException(
                     "what arrived has checksum 0x%08x, what was sent 0x%08x"
                             .formatted(found, expected));
         }
-        file.force();
-        file.close();
-        SSTable added = table.importer().checkingHeaders(headerCheck).run(List.of(path)).getFirst();
-        close();
-        return added;
     }
 
     /// Idempotent.

@@ -5,10 +5,13 @@ import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVerifier;
 import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -39,6 +42,13 @@ public final class TableImport {
     private boolean keepRepaired;
     private boolean verify = true;
     private Consumer<byte[]> headerCheck = _ -> {};
+    private Consumer<SSTableReader> contentCheck = _ -> {};
+
+    /// Consumes the rows of a file.
+    @FunctionalInterface
+    public interface RowConsumer {
+        void accept(RowCursor rows) throws IOException;
+    }
 
     TableImport(TableStore table, StorageFiles files) {
         this.table = table;
@@ -51,6 +61,12 @@ public final class TableImport {
     ///     if that does not fit the table
     public TableImport checkingHeaders(Consumer<byte[]> check) {
         headerCheck = check;
+        return this;
+    }
+
+    /// @param check runs after the other checks, and throws an `IllegalArgumentException` to refuse a file
+    public TableImport checkingContent(Consumer<SSTableReader> check) {
+        contentCheck = check;
         return this;
     }
 
@@ -116,6 +132,15 @@ public final class TableImport {
             checksums.put(source, check(source));
         }
         return take(checksums);
+    }
+
+    /// Checks a file as [#run] does, then passes its rows to a consumer instead of adding it to the table.
+    void read(Path source, RowConsumer consumer) throws IOException {
+        int _ = check(source);
+        try (SSTableReader reader = SSTableReader.open(files, source, table.engine().blockCache());
+                RowCursor rows = new SSTableCursor().openAll(reader, false, ReadMode.SCAN)) {
+            consumer.accept(rows);
+        }
     }
 
     /// Takes in those of these files that are fit, and deletes them where they were.
@@ -220,6 +245,7 @@ public final class TableImport {
                     throw new IllegalArgumentException("it is damaged: " + damage.getFirst());
                 }
             }
+            contentCheck.accept(reader);
             return checksum(files, source);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException(

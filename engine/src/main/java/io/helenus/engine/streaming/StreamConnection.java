@@ -1,5 +1,6 @@
 package io.helenus.engine.streaming;
 
+import io.helenus.engine.messaging.Hello;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -10,6 +11,8 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +27,7 @@ final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private boolean working; // guarded by frames
     private boolean gone; // guarded by frames
     private @Nullable StreamReceiver receiver;
+    private @Nullable Future<?> heartbeats;
 
     StreamConnection(StreamService.Shared shared) {
         this.shared = shared;
@@ -31,13 +35,44 @@ final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
+        boolean isClusterAware =
+                Hello.versionOf(context.channel()) >= StreamFormat.CLUSTER_AWARE_VERSION;
+        if (isClusterAware) {
+            heartbeats =
+                    context.executor()
+                            .scheduleWithFixedDelay(
+                                    () -> sendHeartbeat(context),
+                                    StreamFormat.HEARTBEAT_SECONDS,
+                                    StreamFormat.HEARTBEAT_SECONDS,
+                                    TimeUnit.SECONDS);
+        }
         receiver =
                 new StreamReceiver(
                         shared.tables(),
                         shared.receptions(),
                         frame -> answer(context, frame),
-                        String.valueOf(context.channel().remoteAddress()));
+                        String.valueOf(context.channel().remoteAddress()),
+                        isClusterAware);
         context.read();
+    }
+
+    /// Lets the sender tell a node that is busy with a large file from one that is gone.
+    private void sendHeartbeat(ChannelHandlerContext context) {
+        synchronized (frames) {
+            if (!working) {
+                return;
+            }
+        }
+        if (context.channel().isWritable()) {
+            answer(context, Frames.end(Frames.begin(new ByteWriter(), StreamFormat.HEARTBEAT)));
+        }
+    }
+
+    @Override
+    public void handlerRemoved(ChannelHandlerContext context) {
+        if (heartbeats != null) {
+            boolean _ = heartbeats.cancel(false);
+        }
     }
 
     /// On any thread.

@@ -1,5 +1,7 @@
 package io.helenus.engine.streaming;
 
+import io.helenus.engine.messaging.MessagingVersion;
+
 /// Constants of the protocol (see the package).
 final class StreamFormat {
     static final int OPEN = 1;
@@ -10,6 +12,15 @@ final class StreamFormat {
     static final int RECEIVED = 6;
     static final int STORED = 7;
     static final int FAILED = 8;
+    static final int GET_REPLICAS = 9;
+    static final int REPLICAS = 10;
+    static final int NODE = 11;
+    static final int HEARTBEAT = 12;
+
+    /// The messaging version that added the epoch in `open`, the host id in `opened`, and messages 9 to 12.
+    static final int CLUSTER_AWARE_VERSION = MessagingVersion.V3;
+
+    static final int HEARTBEAT_SECONDS = 5;
 
     /// Length, type; then the payload and a checksum.
     static final int HEAD_BYTES = Integer.BYTES + 1;
@@ -19,6 +30,7 @@ final class StreamFormat {
     static final int DATA_BYTES = 256 << 10;
     static final long WINDOW_BYTES = 8L << 20;
     static final long IN_TABLE = -1;
+    static final long NO_GENERATION = 0;
 
     static final int REFUSED = 1;
     static final int TRY_AGAIN = 2;

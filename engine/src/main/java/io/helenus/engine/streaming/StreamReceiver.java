@@ -1,13 +1,16 @@
 package io.helenus.engine.streaming;
 
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
+import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.engine.storage.IncomingFile;
-import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableImport;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,6 +25,7 @@ final class StreamReceiver implements AutoCloseable {
     private final StreamReceptions receptions;
     private final Consumer<ByteWriter> answers;
     private final String sender;
+    private final boolean isClusterAware;
     private final ByteWriter out = new ByteWriter(256);
     private StreamTables.@Nullable Stored table;
     private @Nullable IncomingFile file;
@@ -30,11 +34,14 @@ final class StreamReceiver implements AutoCloseable {
 
     /// @param answers takes frames, which are good until the call ends
     /// @param sender for the log
+    /// @param isClusterAware whether the sender knows [StreamFormat#CLUSTER_AWARE_VERSION]
     StreamReceiver(
             StreamTables tables,
             StreamReceptions receptions,
             Consumer<ByteWriter> answers,
-            String sender) {
+            String sender,
+            boolean isClusterAware) {
+        this.isClusterAware = isClusterAware;
         this.sender = sender;
         this.tables = tables;
         this.receptions = receptions;
@@ -55,6 +62,7 @@ final class StreamReceiver implements AutoCloseable {
                 case StreamFormat.DATA -> {
                     var _ = Frames.parse(frame, this::data);
                 }
+                case StreamFormat.GET_REPLICAS -> sendReplicas();
                 default ->
                         throw new StreamException(
                                 "message %d is unknown here".formatted(frame.type()));
@@ -79,6 +87,9 @@ final class StreamReceiver implements AutoCloseable {
     private boolean open(ByteBuffer in) throws IOException {
         String keyspace = Frames.string(in);
         String name = Frames.string(in);
+        if (isClusterAware) {
+            requireEpoch(in.getLong());
+        }
         StreamTables.Stored found = tables.find(keyspace, name);
         if (found == null) {
             throw new StreamException("there is no table %s.%s".formatted(keyspace, name));
@@ -86,14 +97,54 @@ final class StreamReceiver implements AutoCloseable {
         table = found;
         byte[] header = SchemaHeader.encode(found.schema());
         Frames.begin(out, StreamFormat.OPENED);
-        out.writeLong(found.schema().id().getMostSignificantBits());
-        out.writeLong(found.schema().id().getLeastSignificantBits());
+        Frames.writeUuid(out, found.schema().id());
         out.writeInt(header.length).writeBytes(header);
         Frames.writeText(out, SnapshotText.of(found.schema(), found.keyspace()));
-        // One node has everything.
-        out.writeShort(1).writeLong(Long.MIN_VALUE).writeLong(Long.MIN_VALUE);
+        if (isClusterAware) {
+            Frames.writeUuid(out, tables.hostId());
+        } else {
+            // Given the real ranges, a version 2 sender would drop all other rows and report
+            // success. Given the whole
+            // ring, it sends them, and the ownership check fails the load.
+            out.writeShort(1).writeLong(Long.MIN_VALUE).writeLong(Long.MIN_VALUE);
+        }
         answers.accept(Frames.end(out));
         return true;
+    }
+
+    private ClusterState cluster() throws IOException {
+        ClusterState state = tables.cluster();
+        if (state == null) {
+            throw new IOException("the node has not joined its cluster yet");
+        }
+        return state;
+    }
+
+    /// A node that is behind may not know the table, or its own pending ranges. The sender retries.
+    private void requireEpoch(long epoch) throws IOException {
+        long applied = cluster().epoch();
+        if (applied < epoch) {
+            throw new IOException(
+                    "the node is at epoch %d of the cluster metadata, the load needs epoch %d"
+                            .formatted(applied, epoch));
+        }
+    }
+
+    /// The keyspace of the open table with the replication that it has in a state.
+    private KeyspaceSchema keyspace(ClusterState state) throws StreamException {
+        KeyspaceSchema opened = requireTable().keyspace();
+        return Objects.requireNonNullElse(state.schema().keyspace(opened.name()), opened);
+    }
+
+    private void sendReplicas() throws IOException {
+        ClusterState state = cluster();
+        ReplicaMap map = ReplicaMap.of(state, keyspace(state), tables.hostId(), tables::isUp);
+        Frames.begin(out, StreamFormat.REPLICAS).writeLong(map.epoch());
+        answers.accept(Frames.end(out.writeInt(map.nodes().size())));
+        for (ReplicaMap.Node node : map.nodes()) {
+            node.encode(Frames.begin(out, StreamFormat.NODE));
+            answers.accept(Frames.end(out));
+        }
     }
 
     private StreamTables.Stored requireTable() throws StreamException {
@@ -190,28 +241,48 @@ final class StreamReceiver implements AutoCloseable {
 
     private void store(IncomingFile complete, StreamReceptions.Key expected) throws IOException {
         StreamTables.Stored into = requireTable();
-        SSTable added;
+        ClusterState state = cluster();
+        TableImport checks = checks(into, state);
+        long generation = StreamFormat.NO_GENERATION;
         try {
-            added =
-                    complete.finish(
-                            expected.checksum(),
-                            header ->
-                                    SchemaHeader.requireFits(
-                                            SchemaHeader.decode(header), into.schema()));
+            generation = complete.finish(expected.checksum(), checks).generation();
         } catch (IllegalArgumentException | InvalidSchemaBytesException e) {
             throw new StreamException("file %s: %s".formatted(fileName, e.getMessage()));
         }
         LOG.info(
-                "Table {}: took in {} of {}, {} bytes, as {}",
+                "Table {}: loaded {} ({} bytes) from {} {}",
                 into.store(),
                 fileName,
-                sender,
                 expected.bytes(),
-                added.path().getFileName());
+                sender,
+                generation == StreamFormat.NO_GENERATION
+                        ? "through the write path, to update its views"
+                        : "as %d.sst".formatted(generation));
+        if (!isClusterAware && state.nodes().size() > 1) {
+            LOG.warn(
+                    "The bulk tool at {} is of an older release and loads only this node; run"
+                            + " 'helenus node repair' here if table {} has other replicas",
+                    sender,
+                    into.store());
+        }
         file = null;
         key = null;
-        answers.accept(
-                Frames.end(Frames.begin(out, StreamFormat.STORED).writeLong(added.generation())));
+        answers.accept(Frames.end(Frames.begin(out, StreamFormat.STORED).writeLong(generation)));
+    }
+
+    private TableImport checks(StreamTables.Stored into, ClusterState state)
+            throws StreamException {
+        String advice =
+                isClusterAware
+                        ? "the ring has changed during the load"
+                        : "this bulk tool is of an older release and loads only one node: use the"
+                                + " tool of the node's release";
+        return into.store()
+                .importer()
+                .checkingHeaders(header ->
+                        SchemaHeader.requireFits(SchemaHeader.decode(header), into.schema()))
+                .checkingContent(
+                        new OwnershipCheck(state, keyspace(state), tables.hostId(), advice));
     }
 
     private void giveUp() throws IOException {

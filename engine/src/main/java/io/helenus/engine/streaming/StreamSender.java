@@ -6,51 +6,51 @@ import io.helenus.sstable.model.ByteWriter;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.LongConsumer;
 import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
-/// The sending end of one connection. Blocks; one thread. After an [IOException] it is of no further
-/// use: a [StreamException] says that another attempt is none either.
+/// The sending end of one connection. Blocks; one thread at a time. It cannot be used after an [IOException]. A
+/// [StreamException] means that a retry would fail too.
 public final class StreamSender implements AutoCloseable {
-    private final Socket socket;
+    private static final int SILENCE_MILLIS = 6 * StreamFormat.HEARTBEAT_SECONDS * 1000;
+
+    /// A node without heartbeats is silent while it verifies and indexes a file.
+    private static final int SILENCE_WITHOUT_HEARTBEATS_MILLIS = 300_000;
+
+    /// Six hours: the deadline for one response from a node that is alive.
+    private static final int HEARTBEATS_MAX = 6 * 3600 / StreamFormat.HEARTBEAT_SECONDS;
+
+    private final TimedSocket socket;
     private final DataInputStream in;
-    private final OutputStream out;
+    private final ByteWriter frame = new ByteWriter(256);
     private int version;
-    private final ByteWriter frame = new ByteWriter(StreamFormat.DATA_BYTES + 64);
-    private final byte[] buffer = new byte[StreamFormat.DATA_BYTES];
+    private long acknowledged;
 
-    /// What the node says of a table.
+    /// A table as the node describes it.
     ///
-    /// @param header how it numbers its columns
+    /// @param header its id and column ids
     /// @param definition CQL that creates it
-    /// @param owned ranges of tokens, see the package
-    public record Table(SchemaHeader.Content header, String definition, List<Range> owned) {
-        public Table {
-            owned = List.copyOf(owned);
-        }
-    }
-
-    /// @param from excluded
-    /// @param to included; the same as `from` for the whole ring
-    public record Range(long from, long to) {}
+    /// @param hostId of the node; null if it is not [cluster-aware][#isClusterAware]
+    public record Table(SchemaHeader.Content header, String definition, @Nullable UUID hostId) {}
 
     /// A file and its checksum.
-    public record Source(Path path, long bytes, int checksum) {
-        /// Reads a file from its first byte to its last.
-        public static Source of(Path path) throws IOException {
+    ///
+    /// @param name for the node's log and error messages
+    public record Source(Path path, String name, long bytes, int checksum) {
+        /// Reads the whole file.
+        public static Source of(Path path, String name) throws IOException {
             CRC32C crc = new CRC32C();
             long bytes = 0;
-            ByteBuffer part = ByteBuffer.allocateDirect(StreamFormat.DATA_BYTES);
+            ByteBuffer part = ByteBuffer.allocate(StreamFormat.DATA_BYTES);
             try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
                 while (channel.read(part) >= 0) {
                     part.flip();
@@ -59,41 +59,34 @@ public final class StreamSender implements AutoCloseable {
                     part.clear();
                 }
             }
-            return new Source(path, bytes, (int) crc.getValue());
+            return new Source(path, name, bytes, (int) crc.getValue());
         }
     }
 
-    private StreamSender(Socket socket) throws IOException {
+    private StreamSender(TimedSocket socket) {
         this.socket = socket;
-        in = new DataInputStream(new java.io.BufferedInputStream(socket.getInputStream()));
-        out = socket.getOutputStream();
+        in = new DataInputStream(socket);
     }
 
-    /// @param timeoutMillis for connecting, and for each answer
-    /// @throws StreamException if that is no node, or one that cannot stream
+    /// @param timeoutMillis for connecting, and for the response to the hello
+    /// @throws StreamException if the peer is no node, or one that does not accept streams
     public static StreamSender connect(InetSocketAddress address, int timeoutMillis)
             throws IOException {
-        // A channel's, so that a thread that is interrupted does not wait for the node's answer.
-        Socket socket = SocketChannel.open().socket();
-        boolean done = false;
+        TimedSocket socket = TimedSocket.connect(address, timeoutMillis);
         try {
-            socket.connect(address, timeoutMillis);
-            socket.setSoTimeout(timeoutMillis);
-            socket.setTcpNoDelay(true);
-            socket.setKeepAlive(true);
             StreamSender sender = new StreamSender(socket);
             sender.greet(address);
-            done = true;
+            socket.setTimeout(
+                    sender.isClusterAware() ? SILENCE_MILLIS : SILENCE_WITHOUT_HEARTBEATS_MILLIS);
             return sender;
-        } finally {
-            if (!done) {
-                socket.close();
-            }
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
         }
     }
 
     private void greet(InetSocketAddress address) throws IOException {
-        out.write(Hello.hello(Hello.STREAMING).array());
+        socket.write(Hello.hello(Hello.STREAMING).array(), Hello.BYTES);
         byte[] answer = new byte[Hello.BYTES];
         try {
             in.readFully(answer);
@@ -117,102 +110,126 @@ public final class StreamSender implements AutoCloseable {
         version = Hello.versionOf(answer);
     }
 
-    /// The [io.helenus.engine.messaging.MessagingVersion] negotiated with the node.
-    public int version() {
-        return version;
+    /// Whether the node reports its host id and the [#replicas] of a table. Every node accepts files.
+    public boolean isClusterAware() {
+        return version >= StreamFormat.CLUSTER_AWARE_VERSION;
     }
 
-    private void write(ByteWriter bytes) throws IOException {
-        out.write(bytes.array(), 0, bytes.length());
+    private void writeFrame() throws IOException {
+        Frames.end(frame);
+        socket.write(frame.array(), frame.length());
     }
 
-    private Frames.Frame receive() throws IOException {
+    private Frames.Frame receive(int type) throws IOException {
         Frames.Frame answer = Frames.read(in);
+        for (int i = 0; answer.type() == StreamFormat.HEARTBEAT; i++) {
+            if (i == HEARTBEATS_MAX) {
+                throw new StreamException("the node is alive, but has not responded for 6 hours");
+            }
+            answer = Frames.read(in);
+        }
         if (answer.type() == StreamFormat.FAILED) {
-            ByteBuffer payload = answer.payload();
             int code = Frames.parse(answer, ByteBuffer::getShort);
-            String text = Frames.text(payload);
+            String text = Frames.parse(answer, Frames::text);
             throw code == StreamFormat.TRY_AGAIN
                     ? new IOException(text)
                     : new StreamException(text);
         }
-        return answer;
+        return answer.require(type);
     }
 
-    /// Says which table the files to come are of.
+    /// Selects the table for the requests that follow.
     ///
-    /// @throws StreamException if there is none
-    public Table open(String keyspace, String table) throws IOException {
+    /// @param epoch of the cluster state that the node must have applied; 0 for any
+    /// @throws StreamException if there is no such table
+    public Table open(String keyspace, String table, long epoch) throws IOException {
         Frames.begin(frame, StreamFormat.OPEN);
         Frames.writeString(frame, keyspace);
         Frames.writeString(frame, table);
-        write(Frames.end(frame));
-        return Frames.parse(receive().require(StreamFormat.OPENED), StreamSender::table);
+        if (isClusterAware()) {
+            frame.writeLong(epoch);
+        }
+        writeFrame();
+        return Frames.parse(receive(StreamFormat.OPENED), this::table);
     }
 
-    private static Table table(ByteBuffer in) throws IOException {
-        in.position(in.position() + 2 * Long.BYTES); // the id, which the header has too
+    private Table table(ByteBuffer in) throws IOException {
+        UUID _ = Frames.uuid(in); // the table id, which the header has too
         SchemaHeader.Content header = SchemaHeader.decode(Frames.bytes(in, in.getInt()));
         String definition = Frames.text(in);
-        List<Range> owned = new ArrayList<>();
-        for (int i = Short.toUnsignedInt(in.getShort()); i > 0; i--) {
-            owned.add(new Range(in.getLong(), in.getLong()));
-        }
-        return new Table(header, definition, owned);
+        return new Table(header, definition, isClusterAware() ? Frames.uuid(in) : null);
     }
 
-    /// Sends a file; returns when it is in the table.
+    /// Requests the current replicas of the open table from a [cluster-aware][#isClusterAware] node.
+    public ReplicaMap replicas() throws IOException {
+        Frames.begin(frame, StreamFormat.GET_REPLICAS);
+        writeFrame();
+        Frames.Frame head = receive(StreamFormat.REPLICAS);
+        long epoch = Frames.parse(head, ByteBuffer::getLong);
+        List<ReplicaMap.Node> nodes = new ArrayList<>();
+        for (int i = Frames.parse(head, ByteBuffer::getInt); i > 0; i--) {
+            nodes.add(Frames.parse(receive(StreamFormat.NODE), ReplicaMap.Node::decode));
+        }
+        return new ReplicaMap(epoch, nodes);
+    }
+
+    /// Sends a file; returns when it is durably in the table.
     ///
-    /// @param progress is told how many more bytes have arrived, those of an earlier attempt included;
-    ///     may wait, which slows the sending down
-    /// @return whether it had to be sent: false if it was in the table already
+    /// @param progress receives the size of each chunk before it is sent; may block to limit the rate
+    /// @return false if the table already had the file
     public boolean send(Source source, LongConsumer progress) throws IOException {
+        acknowledged = 0;
         Frames.begin(frame, StreamFormat.FILE).writeLong(source.bytes());
         frame.writeInt(source.checksum());
-        Frames.writeString(frame, String.valueOf(source.path().getFileName()));
-        write(Frames.end(frame));
-        long at = Frames.parse(receive().require(StreamFormat.GO_ON), ByteBuffer::getLong);
+        Frames.writeString(frame, source.name());
+        writeFrame();
+        long at = Frames.parse(receive(StreamFormat.GO_ON), ByteBuffer::getLong);
         if (at == StreamFormat.IN_TABLE) {
-            progress.accept(source.bytes());
             return false;
         }
         if (at < 0 || at > source.bytes()) {
-            throw new StreamException("the node wants to go on at %d".formatted(at));
+            throw new StreamException(
+                    "the node asks to resume at byte %d of %d".formatted(at, source.bytes()));
         }
-        progress.accept(at);
         try (FileChannel channel = FileChannel.open(source.path(), StandardOpenOption.READ)) {
             send(channel, source, at, progress);
         }
-        var _ = receive().require(StreamFormat.STORED);
+        var _ = receive(StreamFormat.STORED);
         return true;
     }
 
     private void send(FileChannel channel, Source source, long from, LongConsumer progress)
             throws IOException {
         long sent = from;
-        long received = from;
-        while (received < source.bytes()) {
-            while (sent < source.bytes() && sent - received < StreamFormat.WINDOW_BYTES) {
-                int length = (int) Math.min(buffer.length, source.bytes() - sent);
-                read(channel, source, sent, length);
+        acknowledged = from;
+        while (acknowledged < source.bytes()) {
+            while (sent < source.bytes() && sent - acknowledged < StreamFormat.WINDOW_BYTES) {
+                int length = (int) Math.min(StreamFormat.DATA_BYTES, source.bytes() - sent);
+                progress.accept(length);
                 Frames.begin(frame, StreamFormat.DATA).writeLong(sent);
-                frame.writeBytes(buffer, 0, length);
-                write(Frames.end(frame));
+                read(channel, source, sent, length);
+                writeFrame();
                 sent += length;
             }
-            long now = Frames.parse(receive().require(StreamFormat.RECEIVED), ByteBuffer::getLong);
-            progress.accept(now - received);
-            received = now;
+            acknowledged = Frames.parse(receive(StreamFormat.RECEIVED), ByteBuffer::getLong);
         }
     }
 
+    /// How many bytes of the last file the node is known to have, including those of earlier attempts.
+    public long acknowledged() {
+        return acknowledged;
+    }
+
+    /// Appends a chunk of the file to the frame.
     private void read(FileChannel channel, Source source, long at, int length) throws IOException {
-        ByteBuffer part = ByteBuffer.wrap(buffer, 0, length);
+        frame.ensure(length + StreamFormat.CHECKSUM_BYTES);
+        ByteBuffer part = ByteBuffer.wrap(frame.array(), frame.length(), length).slice();
         while (part.hasRemaining()) {
             if (channel.read(part, at + part.position()) < 0) {
                 throw new StreamException(source.path() + " became shorter while it was sent");
             }
         }
+        frame.setLength(frame.length() + length);
     }
 
     @Override

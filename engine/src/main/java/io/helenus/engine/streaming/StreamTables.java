@@ -1,21 +1,32 @@
 package io.helenus.engine.streaming;
 
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.Endpoint;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a node has for files that come. Any thread.
+/// What the receiver of a stream needs from its node. Any thread.
 public interface StreamTables {
     /// A table that is stored here.
     record Stored(KeyspaceSchema keyspace, TableSchema schema, TableStore store) {}
 
-    /// @return null if there is no such table, or if it is none of stored rows
+    /// @return null if there is no such table, or if it is virtual
     @Nullable Stored find(String keyspace, String table);
 
-    /// Why no files are taken at all, null if they are.
+    /// Why the node accepts no files; null if it does.
     @Nullable String refusal();
 
     /// Bytes of disk that must stay free.
     long roomBytesMin();
+
+    UUID hostId();
+
+    /// The cluster state that the node has applied; null until it has joined a cluster.
+    @Nullable ClusterState cluster();
+
+    /// Whether the failure detector considers another node up.
+    boolean isUp(Endpoint other);
 }

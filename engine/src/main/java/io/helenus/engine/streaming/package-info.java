@@ -1,16 +1,16 @@
-/// How SSTables come over the network: from tools to nodes, and, with the cluster, from node to node.
-/// [io.helenus.engine.streaming.StreamService] takes connections over, a
-/// [io.helenus.engine.streaming.StreamReceiver] for each takes files in, and
-/// [io.helenus.engine.streaming.StreamSender] sends them.
+/// Streams SSTables from the bulk tool to a node. [io.helenus.engine.streaming.StreamService] accepts
+/// connections, a [io.helenus.engine.streaming.StreamReceiver] for each receives files, and
+/// [io.helenus.engine.streaming.StreamSender] sends them. A [io.helenus.engine.streaming.ReplicaMap] tells the
+/// sender which node needs which token ranges.
 ///
-/// Event loops only cut frames; files are written by workers, and a connection is read on when they are
-/// done with what it brought. A sender blocks its thread.
+/// Event loops only split frames. Workers write the files, and a connection is read again when they have
+/// processed its frames. A sender blocks its thread.
 ///
 /// # A connection
 ///
 /// All of the node's protocols with other nodes share one port, `storage_port`, which belongs to
 /// [io.helenus.engine.messaging], and begin with the hello that is described there; streaming is kind 1.
-/// Integers are big-endian.
+/// The hello also negotiates the messaging version. Integers are big-endian.
 ///
 /// Then both sides send frames:
 ///
@@ -23,33 +23,44 @@
 ///
 /// # Messages
 ///
-/// A string is a u16 length and UTF-8; a text has a u32 length. S is the sender, R the receiver.
+/// A string is a u16 length and UTF-8; a text has a u32 length. S is the sender, R the receiver. Fields and messages
+/// marked v2 or v3 exist only in that messaging version.
 ///
-/// | type | name     | from | payload                                                           |
-/// |-----:|----------|------|-------------------------------------------------------------------|
-/// |    1 | open     | S    | string keyspace, string table                                     |
-/// |    2 | opened   | R    | 16 bytes table id, u32 n and n bytes schema header of its files,  |
-/// |      |          |      | text of CQL that creates it, u16 count of owned ranges of tokens, |
-/// |      |          |      | each i64 from (excluded), i64 to (included); one range from a     |
-/// |      |          |      | token to itself is the whole ring                                 |
-/// |    3 | file     | S    | i64 bytes, u32 CRC32C of the whole file, string name              |
-/// |    4 | go on    | R    | i64 offset to send from; -1: the file is in the table already     |
-/// |    5 | data     | S    | i64 offset, bytes                                                 |
-/// |    6 | received | R    | i64 offset up to which bytes are written                          |
-/// |    7 | stored   | R    | i64 generation of the file in the table                           |
-/// |    8 | failed   | R    | u16 code, text; 1 refused for good, 2 worth another attempt       |
+/// | type | name         | from | payload                                                            |
+/// |-----:|--------------|------|--------------------------------------------------------------------|
+/// |    1 | open         | S    | string keyspace, string table; v3: i64 epoch that R must have      |
+/// |    2 | opened       | R    | 16 bytes table id, u32 n and n bytes schema header of its files,   |
+/// |      |              |      | text of CQL that creates it; v3: 16 bytes host id; v2: u16 1 and   |
+/// |      |              |      | twice the minimum i64, which is one range: the whole ring          |
+/// |    3 | file         | S    | i64 bytes, u32 CRC32C of the whole file, string name               |
+/// |    4 | go on        | R    | i64 offset to send from; -1: the file is in the table already      |
+/// |    5 | data         | S    | i64 offset, bytes                                                  |
+/// |    6 | received     | R    | i64 offset up to which bytes are written                           |
+/// |    7 | stored       | R    | i64 generation of the file in the table; 0 if it has views         |
+/// |    8 | failed       | R    | u16 code, text; 1 refused, 2 may succeed on a retry                |
+/// |    9 | get replicas | S    | v3: empty                                                          |
+/// |   10 | replicas     | R    | v3: i64 epoch, u32 count of the `node` messages that follow        |
+/// |   11 | node         | R    | v3: 16 bytes host id, u8 n and n bytes IP address, u16 port, u8 1  |
+/// |      |              |      | if up, u32 count of ranges, each i64 from (excluded), i64 to       |
+/// |      |              |      | (included); a range from a token to itself is the whole ring       |
+/// |   12 | heartbeat    | R    | v3: empty; every 5 s while R is processing a message               |
 ///
 /// After `open`, files follow one another: `file`, `go on`, `data` until its end, `stored`. The sender
-/// may have 8 MiB of data on their way that are not `received` yet. After `failed` the receiver closes
-/// the connection.
+/// may have 8 MiB of data in flight that are not `received` yet. `get replicas` may be sent between files.
+/// After `failed` the receiver closes the connection.
 ///
-/// # What is promised
+/// # Guarantees
 ///
-/// A file is checked from its first byte to its last before it is put into the table, all of it at once
-/// and durably; until then it is a temporary file, and the node's end deletes it. If a connection
-/// breaks, what has arrived is kept for ten minutes, and the same file (by length and checksum) goes on
-/// where it ended. A file that is in the table already is not taken twice, so that a load which was cut
-/// short is simply started again.
+/// The receiver verifies a whole file, and refuses it if it has a partition for which the node is neither a
+/// natural nor a pending replica ([io.helenus.engine.streaming.OwnershipCheck]). It then builds the file's indexes and
+/// adds it to the table, atomically and durably. Until then the file is temporary, and a restart deletes it.
+///
+/// If the table has materialized views, the verified rows go through the write path instead, which computes the view
+/// updates. They become visible gradually, and are durable when the receiver sends `stored`.
+///
+/// If a connection breaks, the received part of a file is kept for ten minutes, and the same file (by length and
+/// checksum) resumes there. A file that is still in the table is not sent again. One that was compacted or went through
+/// the write path is, which changes no data.
 @NullMarked
 package io.helenus.engine.streaming;
 

@@ -168,7 +168,7 @@ class NewerFilesTest {
                 CRC32C crc = new CRC32C();
                 crc.update(bytes);
                 incoming.append(ByteBuffer.wrap(bytes));
-                assertThatThrownBy(() -> incoming.finish((int) crc.getValue(), _ -> {}))
+                assertThatThrownBy(() -> incoming.finish((int) crc.getValue(), table.importer()))
                         .hasMessageContaining("is of a newer version 9");
             }
             assertThat(node.session().execute("SELECT * FROM ks.t").rows()).hasSize(2);

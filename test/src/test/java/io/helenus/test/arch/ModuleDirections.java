@@ -175,7 +175,10 @@ abstract class ModuleDirections {
                         "engine.storage"),
                 Layer.of(
                         "engine.streaming",
+                        "gossip",
                         "sstable",
+                        "engine.cluster",
+                        "engine.rebalance",
                         "engine.error",
                         "engine.messaging",
                         "engine.schema",
@@ -196,6 +199,7 @@ abstract class ModuleDirections {
                         "engine.types",
                         "engine.schema",
                         "engine.storage",
+                        "engine.streaming",
                         "engine.compaction",
                         "engine.tracing",
                         "engine.transport",

@@ -14,11 +14,11 @@ import java.util.Set;
 /// Stands between a program and a node and lets only so many bytes pass one way, on all connections
 /// together; what follows waits until the gate is opened. So the program is known to be at work, and
 /// stays so, when it is killed. Threads of its own.
-final class Gate implements AutoCloseable {
+public final class Gate implements AutoCloseable {
     private static final int BUFFER_BYTES = 16 << 10;
 
     /// Which way is counted.
-    enum Way {
+    public enum Way {
         TO_NODE,
         FROM_NODE
     }
@@ -31,7 +31,7 @@ final class Gate implements AutoCloseable {
     private boolean waits; // guarded by this
     private boolean closed; // guarded by this
 
-    Gate(InetSocketAddress node, Way counted, long bytes) throws IOException {
+    public Gate(InetSocketAddress node, Way counted, long bytes) throws IOException {
         this.node = node;
         this.counted = counted;
         left = bytes;
@@ -39,16 +39,16 @@ final class Gate implements AutoCloseable {
         var _ = Thread.ofPlatform().daemon().name("gate").start(this::accept);
     }
 
-    String host() {
+    public String host() {
         return "127.0.0.1:" + server.getLocalPort();
     }
 
     /// Whether something waits to pass.
-    synchronized boolean isShut() {
+    public synchronized boolean isShut() {
         return waits;
     }
 
-    synchronized void open() {
+    public synchronized void open() {
         left = Long.MAX_VALUE;
         notifyAll();
     }

@@ -16,7 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Runs commands of `helenus bulk`: in a process of their own if they are to be killed, else in this one.
-final class Tool {
+public final class Tool {
     private Tool() {}
 
     static Program start(String name, String... arguments) throws IOException {
@@ -26,14 +26,14 @@ final class Tool {
     }
 
     /// Runs one to its end, which is a good one.
-    static void run(String... arguments) {
+    public static void run(String... arguments) {
         String _ = ends(0, arguments);
     }
 
     /// Runs one to its end.
     ///
     /// @return its summary; without one, what it said to standard error
-    static String ends(int code, String... arguments) {
+    public static String ends(int code, String... arguments) {
         StringWriter out = new StringWriter();
         StringWriter err = new StringWriter();
         int ended =
@@ -47,7 +47,7 @@ final class Tool {
     }
 
     /// Arguments with more behind them.
-    static String[] with(String[] more, String... first) {
+    public static String[] with(String[] more, String... first) {
         return Stream.concat(Arrays.stream(first), Arrays.stream(more)).toArray(String[]::new);
     }
 

@@ -3,6 +3,9 @@ package io.helenus.tools.bulk;
 import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.streaming.StreamSender;
+import io.helenus.tools.load.LoadResult;
+import io.helenus.tools.load.LoadSettings;
+import io.helenus.tools.load.SSTableLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +21,8 @@ import picocli.CommandLine.Option;
 /// `helenus bulk import`: write and load in one.
 @Command(
         name = "import",
-        description = "Brings files of rows into a table of a running node, as SSTables.",
+        description =
+                "Writes files of rows as SSTables and streams them to all replicas of a table.",
         sortOptions = false)
 final class ImportCommand extends BulkAction {
     @Option(
@@ -29,14 +33,6 @@ final class ImportCommand extends BulkAction {
             description =
                     "The table on the node; names in double quotes keep their case, as in CQL.")
     private TableOption table = new TableOption("", "");
-
-    @Option(
-            names = "--work",
-            paramLabel = "DIR",
-            description =
-                    "Where SSTables are written meanwhile (default: a new directory of the"
-                            + " system's for temporary files).")
-    private Optional<Path> work = Optional.empty();
 
     @Mixin private InputOptions input = new InputOptions();
     @Mixin private WriteOptions options = new WriteOptions();
@@ -54,32 +50,29 @@ final class ImportCommand extends BulkAction {
         input.check(this::usage);
         options.check(this::usage);
         target.check(this::usage);
-        LoadJob load =
-                new LoadJob(target.address(this::usage), target, err(), isTerminal(options.json()));
-        StreamSender.Table there = load.table(table);
+        LoadSettings settings = target.settings(table, err(), this::usage);
+        StreamSender.Table there = SSTableLoader.prepare(settings).table();
         BulkSchema schema =
                 BulkSchema.of(
                                 there.definition(),
                                 () -> ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now()))
                         .numberedAs(table.keyspace(), table.name(), there.header());
         TableSchema definition = schema.table(table.keyspace(), table.name());
-        Path parent =
-                work.isPresent()
-                        ? Files.createDirectories(work.get())
-                        : Files.createTempDirectory("helenus-import-");
-        Path output = parent.resolve(table.fileName());
+        Optional<Path> work = target.work();
+        Path parent = work.isPresent() ? work.get() : Files.createTempDirectory("helenus-import-");
+        Path output = unusedOutput(parent);
         try {
             WriteOptions here = options.rejectingTo(Path.of(table.fileName() + ".rejected"));
             WriteJob.Result written =
                     new WriteJob(input, here, this::usage, standardInput(), err())
                             .run(schema, definition, output);
             List<Path> files = Files.exists(output) ? list(output) : List.of();
-            LoadJob.Result loaded = LoadJob.Result.NOTHING;
+            LoadResult loaded = LoadResult.NOTHING;
             if (!files.isEmpty()) {
                 kept =
-                        "the SSTables are kept; to go on: helenus bulk load --table %s --source %s"
-                                .formatted(table.argument(), output);
-                loaded = load.run(table, files);
+                        "the SSTables are kept; to go on: helenus bulk load --table %s --source %s %s"
+                                .formatted(table.argument(), output, target.arguments());
+                loaded = LoadJob.run(settings, files, isTerminal(options.json()));
                 kept = "";
             }
             report(written, loaded);
@@ -99,7 +92,16 @@ final class ImportCommand extends BulkAction {
         }
     }
 
-    private void report(WriteJob.Result written, LoadJob.Result loaded) {
+    /// The SSTables that a failed import has kept must neither stop this one nor be deleted by it.
+    private Path unusedOutput(Path parent) {
+        Path output = parent.resolve(table.fileName());
+        for (int i = 2; Files.exists(output); i++) {
+            output = parent.resolve(table.fileName() + "-" + i);
+        }
+        return output;
+    }
+
+    private void report(WriteJob.Result written, LoadResult loaded) {
         if (options.json()) {
             out().println(LoadCommand.json(WriteCommand.json(written), loaded).prettyText());
             return;

@@ -1,6 +1,7 @@
 package io.helenus.tools.bulk;
 
 import io.helenus.engine.json.Json;
+import io.helenus.tools.load.LoadResult;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import picocli.CommandLine.Option;
 /// `helenus bulk load`.
 @Command(
         name = "load",
-        description = "Sends SSTables to a running node, which takes each in as a whole.",
+        description = "Splits SSTables by token range and streams them to all replicas of a table.",
         sortOptions = false)
 final class LoadCommand extends BulkAction {
     @Option(
@@ -47,8 +48,9 @@ final class LoadCommand extends BulkAction {
     @Override
     int work() throws IOException, BulkFailure, InterruptedException {
         options.check(this::usage);
-        LoadJob job = new LoadJob(options.address(this::usage), options, err(), isTerminal(json));
-        LoadJob.Result result = job.run(table, LoadJob.files(sources));
+        List<Path> files = LoadJob.files(sources);
+        LoadResult result =
+                LoadJob.run(options.settings(table, err(), this::usage), files, isTerminal(json));
         if (json) {
             out().println(json(Json.object(), result).prettyText());
         } else {
@@ -57,21 +59,36 @@ final class LoadCommand extends BulkAction {
         return 0;
     }
 
-    static Json.Members json(Json.Members into, LoadJob.Result result) {
+    static Json.Members json(Json.Members into, LoadResult result) {
+        List<Json> replicas = new ArrayList<>();
+        for (LoadResult.Replica replica : result.replicas()) {
+            replicas.add(
+                    Json.object()
+                            .put("address", replica.address())
+                            .put("sstables_loaded", replica.loaded())
+                            .put("sstables_present", replica.present())
+                            .put("bytes_loaded", replica.bytes()));
+        }
         return into.put("sstables_loaded", result.loaded())
                 .put("sstables_present", result.present())
                 .put("sstables_renumbered", result.renumbered())
-                .put("sstables_not_all_owned", result.elsewhere())
+                .put("sstables_not_all_owned", result.split())
                 .put("bytes_loaded", result.bytes())
-                .put("load_seconds", result.seconds());
+                .put("load_seconds", result.seconds())
+                .put("replicas", new Json.Items(replicas))
+                .putTexts("replicas_ignored", result.ignored());
     }
 
-    static void print(LoadJob.Result result, PrintWriter out) {
+    private static String present(int files) {
+        return files == 0 ? "" : " (%d were there already)".formatted(files);
+    }
+
+    static void print(LoadResult result, PrintWriter out) {
         out.printf(
                 Locale.ROOT,
                 "Loaded         %d SSTables%s, %s%n",
                 result.loaded(),
-                result.present() == 0 ? "" : " (%d were there already)".formatted(result.present()),
+                present(result.present()),
                 ByteSize.text(result.bytes()));
         if (result.renumbered() > 0) {
             out.printf(
@@ -79,11 +96,23 @@ final class LoadCommand extends BulkAction {
                     "Renumbered     %d of them, as their columns were declared in another order%n",
                     result.renumbered());
         }
-        if (result.elsewhere() > 0) {
+        if (result.replicas().size() + result.ignored().size() > 1) {
+            out.printf(Locale.ROOT, "Replicas       %d%n", result.replicas().size());
+            for (LoadResult.Replica replica : result.replicas()) {
+                out.printf(
+                        Locale.ROOT,
+                        "  %s  %d SSTables%s, %s%n",
+                        replica.address(),
+                        replica.loaded(),
+                        present(replica.present()),
+                        ByteSize.text(replica.bytes()));
+            }
+        }
+        if (!result.ignored().isEmpty()) {
             out.printf(
                     Locale.ROOT,
-                    "Left out       of %d SSTables what the node does not own%n",
-                    result.elsewhere());
+                    "Ignored        %s: run 'nodetool repair' there, or load again without --ignore%n",
+                    String.join(", ", result.ignored()));
         }
         out.printf(
                 Locale.ROOT,

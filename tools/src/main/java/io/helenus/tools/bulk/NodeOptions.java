@@ -14,9 +14,8 @@ final class NodeOptions {
             paramLabel = "HOST[:PORT]",
             defaultValue = "127.0.0.1",
             description =
-                    "The node (default: ${DEFAULT-VALUE}) and its port: export asks the one for"
-                            + " clients (default: 9042), load and import the storage_port (default:"
-                            + " 7000).")
+                    "Any node of the cluster (default: ${DEFAULT-VALUE}). Export uses its CQL port"
+                            + " (default: 9042); load and import use its storage_port (default: 7000).")
     private String host = "127.0.0.1";
 
     @Option(
@@ -81,19 +80,31 @@ final class NodeOptions {
         return retries;
     }
 
-    /// Of `host`, `host:port`, `::1` or `[::1]:port`.
+    /// As it was given.
+    String host() {
+        return host;
+    }
+
     InetSocketAddress address(int portDefault, InputOptions.Usage usage) {
+        return address("--host", host, portDefault, usage);
+    }
+
+    /// Parses `host`, `host:port`, `::1` or `[::1]:port`.
+    ///
+    /// @param option for error messages
+    static InetSocketAddress address(
+            String option, String host, int portDefault, InputOptions.Usage usage) {
         int colon = host.lastIndexOf(':');
         boolean hasPort =
                 colon > 0 && (host.indexOf(':') == colon || host.charAt(colon - 1) == ']');
         String name = (hasPort ? host.substring(0, colon) : host).replaceAll("^\\[|]$", "");
         int port = hasPort ? port(host.substring(colon + 1)) : portDefault;
         if (port == PORT_NONE) {
-            throw usage.wrong("--host %s: the port must be from 1 to 65535".formatted(host));
+            throw usage.wrong("%s %s: the port must be from 1 to 65535".formatted(option, host));
         }
         InetSocketAddress address = new InetSocketAddress(name, port);
         if (address.isUnresolved()) {
-            throw usage.wrong("--host %s is unknown".formatted(name));
+            throw usage.wrong("%s %s is unknown".formatted(option, name));
         }
         return address;
     }

@@ -283,9 +283,9 @@ final class SnapshotCommands {
     @Command(
             name = "refresh",
             description = {
-                "Take in SSTables that were put into a table's directory, or its lost+found; damaged",
-                "ones are named and stay. \"import\" is safer: it takes files from wherever they are,",
-                "so that none has to be copied among those of a table in use."
+                "Import SSTables that were copied into a table's directory or its lost+found. Files that"
+                        + " are damaged, or have rows that this node does not own, are listed and left"
+                        + " out. \"import\" is safer, because it reads files from another directory."
             })
     static final class Refresh extends NodeAction {
         @Parameters(index = "0", paramLabel = "KEYSPACE")
@@ -377,6 +377,13 @@ final class SnapshotCommands {
         private boolean noVerify;
 
         @Option(
+                names = {"-t", "--no-tokens"},
+                description =
+                        "Also import files with rows that this node does not own. No read finds"
+                                + " those rows, and cleanup deletes them.")
+        private boolean noTokens;
+
+        @Option(
                 names = {"-p", "--copy-data"},
                 description = "Leave the files where they are, too.")
         private boolean copy;
@@ -387,15 +394,16 @@ final class SnapshotCommands {
                     directories.stream()
                             .map(name -> Path.of(name).toAbsolutePath().normalize().toString())
                             .toList();
-            return node.post(
-                    "/v1/import",
+            Json.Members body =
                     Json.object()
                             .put("keyspace", keyspace)
                             .put("table", table)
                             .putTexts("directories", full)
                             .put("keep_repaired", keepRepaired)
                             .put("no_verify", noVerify)
-                            .put("copy", copy));
+                            .put("copy", copy);
+            // Sent only if given: nodes of older releases refuse the parameter.
+            return node.post("/v1/import", noTokens ? body.put("no_tokens", true) : body);
         }
 
         @Override

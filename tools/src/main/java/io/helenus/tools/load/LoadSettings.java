@@ -1,0 +1,33 @@
+package io.helenus.tools.load;
+
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.util.List;
+
+/// Where a load goes, and how.
+///
+/// @param contact the `storage_port` of any node of the cluster
+/// @param ignored nodes that get nothing; port 0 matches any port
+/// @param retries consecutive failures of one connection that are tolerated
+/// @param bytesPerSecond for all replicas together; 0 for no limit
+/// @param work an existing directory for temporary files
+/// @param log for retries and ring changes
+public record LoadSettings(
+        InetSocketAddress contact,
+        String keyspace,
+        String table,
+        List<InetSocketAddress> ignored,
+        int retries,
+        long bytesPerSecond,
+        Path work,
+        PrintWriter log) {
+    public LoadSettings {
+        ignored = List.copyOf(ignored);
+    }
+
+    void report(String line) {
+        log.println(line);
+        log.flush();
+    }
+}
