@@ -5,6 +5,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// The handshake of a connection for messages (layout: see the package). Stateless.
@@ -40,7 +41,14 @@ final class Handshake {
     }
 
     /// What the other one says to that.
-    record Reply(Status status, int version, boolean compress, String reason) {}
+    ///
+    /// @param hostId of the accepting node; from version 3 on
+    record Reply(
+            Status status, int version, boolean compress, String reason, @Nullable UUID hostId) {
+        Reply(Status status, int version, boolean compress, String reason) {
+            this(status, version, compress, reason, null);
+        }
+    }
 
     enum Status {
         WELCOME(0),
@@ -78,6 +86,10 @@ final class Handshake {
         out.put((byte) reply.status().number).put((byte) reply.version());
         out.put((byte) (reply.compress() ? COMPRESS : 0));
         putString(out, reply.reason(), REASON_BYTES_MAX);
+        UUID hostId = reply.hostId();
+        if (hostId != null) {
+            out.putLong(hostId.getMostSignificantBits()).putLong(hostId.getLeastSignificantBits());
+        }
         return end(out);
     }
 
@@ -175,7 +187,8 @@ final class Handshake {
                 throw new MessagingFormatException(
                         "it is refused with the unknown status %d: %s".formatted(status, reason));
             }
-            return new Reply(Status.STATUSES[status], version, compress, reason);
+            UUID hostId = in.hasRemaining() ? new UUID(in.getLong(), in.getLong()) : null;
+            return new Reply(Status.STATUSES[status], version, compress, reason, hostId);
         } catch (BufferUnderflowException e) {
             throw new MessagingFormatException("an answer that makes no sense");
         }

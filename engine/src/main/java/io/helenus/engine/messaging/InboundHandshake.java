@@ -10,6 +10,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,7 +75,8 @@ final class InboundHandshake extends ByteToMessageDecoder {
                             .formatted(shared.options().inboundConnectionsMax()));
             return;
         }
-        answer(context, new Reply(Status.WELCOME, version, compress, ""));
+        UUID hostId = version >= MessagingVersion.V3 ? shared.hosts().localHostId() : null;
+        answer(context, new Reply(Status.WELCOME, version, compress, "", hostId));
         var _ = context.pipeline().addLast(connection).remove(this);
     }
 
@@ -93,6 +95,13 @@ final class InboundHandshake extends ByteToMessageDecoder {
                     Status.OTHER_NODE,
                     "its address is %s, %s looks for %s"
                             .formatted(shared.self(), greeting.from(), greeting.to()));
+        }
+        if (greeting.newest() < MessagingVersion.V3 && greeting.lane() != Lane.URGENT) {
+            // Such a peer cannot check who responds at this address.
+            String mismatch = shared.hosts().mismatch(shared.self(), shared.hosts().localHostId());
+            if (mismatch != null) {
+                return no(Status.OTHER_NODE, mismatch);
+            }
         }
         String tooOld = shared.tooOld(greeting.from(), greeting.newest());
         return tooOld == null ? null : no(Status.NO_COMMON_VERSION, tooOld);

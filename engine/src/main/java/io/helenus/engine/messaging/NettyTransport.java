@@ -37,6 +37,28 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
     private final InboundConnections inbound;
     private volatile boolean closed;
 
+    /// A transport that presents no host id and checks none.
+    public NettyTransport(
+            String clusterName,
+            Endpoint self,
+            MessagingOptions options,
+            Sockets sockets,
+            LongSupplier nanoTime,
+            Timer timer,
+            RandomGenerator random,
+            Runnable onContact) {
+        this(
+                clusterName,
+                self,
+                HostDirectory.NONE,
+                options,
+                sockets,
+                nanoTime,
+                timer,
+                random,
+                onContact);
+    }
+
     /// @param clusterName only nodes of the same cluster are talked to
     /// @param self where others reach this node
     /// @param sockets run the connections
@@ -45,6 +67,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
     public NettyTransport(
             String clusterName,
             Endpoint self,
+            HostDirectory hosts,
             MessagingOptions options,
             Sockets sockets,
             LongSupplier nanoTime,
@@ -70,6 +93,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                 new TransportShared(
                         clusterName,
                         self,
+                        hosts,
                         options,
                         bootstrap,
                         nanoTime,
@@ -150,7 +174,8 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
 
     private void sendToSelf(Message message) {
         long bytes = Frame.BYTES + (long) message.payloadBytes();
-        boolean fits = ownBudget.tryTake(bytes);
+        String mismatch = shared.hosts().mismatch(shared.self(), shared.hosts().localHostId());
+        boolean fits = mismatch == null && ownBudget.tryTake(bytes);
         try {
             loops.get(loops.current())
                     .execute(() -> {
@@ -165,6 +190,9 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                                     () -> {
                                         boolean _ = ownBudget.giveBack(bytes);
                                     });
+                        } else if (mismatch != null) { // meant for the address's previous owner
+                            receiver.onDropped(
+                                    shared.self(), message, DropReason.UNREACHABLE, mismatch);
                         } else {
                             receiver.onDropped(
                                     shared.self(),

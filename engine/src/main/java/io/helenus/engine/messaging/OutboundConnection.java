@@ -57,6 +57,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
                     attempt,
                     context.channel(),
                     reply.version(),
+                    reply.hostId(),
                     greeting.compress() && reply.compress());
             var _ = context.pipeline().remove(this);
         }

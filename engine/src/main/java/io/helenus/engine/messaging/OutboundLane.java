@@ -12,6 +12,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import java.net.ConnectException;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,9 @@ import org.slf4j.LoggerFactory;
 final class OutboundLane {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundLane.class);
     private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    /// A seed that has lost its data contacts nobody, and must be found before it founds a cluster.
+    private static final long URGENT_BACKOFF_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
     private enum State {
         /// No connection, and no reason against one.
@@ -51,6 +55,7 @@ final class OutboundLane {
     private volatile @Nullable String lastFailure; // others may look
     private int attempt; // tells timers of earlier attempts apart
     private int version; // negotiated for the current connection
+    private @Nullable UUID peerHostId; // presented on the current connection
     private boolean compress;
     private boolean sweeping;
     private long connectedNanos;
@@ -77,11 +82,12 @@ final class OutboundLane {
         this.number = number;
         this.readers = readers;
         queue = new OutboundQueue(shared, to, lane, loop, counters, budget, this::drain);
-        backoff =
-                new Backoff(
-                        shared.options().backoffMin().toNanos(),
-                        shared.options().backoffMax().toNanos(),
-                        shared.random());
+        long minNanos = shared.options().backoffMin().toNanos();
+        long maxNanos = shared.options().backoffMax().toNanos();
+        if (lane == Lane.URGENT) {
+            maxNanos = Math.max(minNanos, Math.min(maxNanos, URGENT_BACKOFF_NANOS_MAX));
+        }
+        backoff = new Backoff(minNanos, maxNanos, shared.random());
     }
 
     boolean isConnected() {
@@ -166,7 +172,12 @@ final class OutboundLane {
     }
 
     /// The other side welcomes this node.
-    void connected(int ofAttempt, Channel made, int negotiated, boolean compressing) {
+    void connected(
+            int ofAttempt,
+            Channel made,
+            int negotiated,
+            @Nullable UUID hostId,
+            boolean compressing) {
         if (ofAttempt != attempt || state != State.CONNECTING) {
             var _ = made.close();
             return;
@@ -180,6 +191,7 @@ final class OutboundLane {
         state = State.CONNECTED;
         lastFailure = null;
         version = negotiated;
+        peerHostId = hostId;
         onNegotiated.accept(negotiated);
         compress = compressing;
         connectedNanos = shared.nanoTime().getAsLong();
@@ -189,6 +201,12 @@ final class OutboundLane {
                 made.pipeline()
                         .addLast(new Watcher(ofAttempt))
                         .addLast(readers.answers(to, lane, negotiated, made, counters));
+        if (lane == Lane.URGENT && hostId != null) {
+            UUID expected = shared.hosts().registeredAt(to);
+            if (expected != null && !expected.equals(hostId)) {
+                shared.hosts().onOtherHost(to, expected, hostId);
+            }
+        }
         drain();
     }
 
@@ -281,9 +299,14 @@ final class OutboundLane {
 
     // ---- the queue
 
+    /// The host id is checked for each batch, because the registered one can change while the
+    /// connection lasts. The urgent lane is exempt: its messages are how an address change is learned.
     private void write(boolean everything) {
         Channel target = channel;
-        if (target != null) {
+        String mismatch = lane == Lane.URGENT ? null : shared.hosts().mismatch(to, peerHostId);
+        if (mismatch != null) {
+            queue.dropAll(DropReason.UNREACHABLE, mismatch);
+        } else if (target != null) {
             queue.write(target, version, compress, everything);
         }
     }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 record TransportShared(
         String clusterName,
         Endpoint self,
+        HostDirectory hosts,
         MessagingOptions options,
         Bootstrap bootstrap,
         LongSupplier nanoTime,

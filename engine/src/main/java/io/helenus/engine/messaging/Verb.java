@@ -16,6 +16,9 @@ public enum Verb {
     METADATA(2, true, Duration.ofSeconds(10)),
     /// A request: i64 epoch; answered with the epoch that the node is at as soon as that is not less.
     METADATA_EPOCH(3, true, Duration.ofSeconds(10)),
+    /// The recipient's address is registered to another node; one-way, see
+    /// [io.helenus.engine.cluster.identity].
+    ADDRESS_CLAIM(40, true, Duration.ofSeconds(10)),
     /// Requests to replicas; their payloads and answers are those of [io.helenus.engine.coordinator].
     READ(4, false, Duration.ofSeconds(10)),
     WRITE(5, false, Duration.ofSeconds(10)),

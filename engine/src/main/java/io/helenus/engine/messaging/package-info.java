@@ -34,6 +34,16 @@
 /// on the cluster's feature level instead (see [io.helenus.engine.cluster]). Streaming connections read their
 /// version from `Hello.versionOf`. Add a version only if the current one has been released.
 ///
+/// # Host ids
+///
+/// Messages are addressed by IP address and port, but an address may pass from one node to another. The
+/// accepting side of a connection therefore presents its host id, and the connecting side compares it with
+/// the one that its [io.helenus.engine.messaging.HostDirectory] has for the address. While they differ,
+/// messages of the small and large lanes are dropped as unreachable. The urgent lane stays open: gossip and
+/// the metadata log carry host ids themselves, and are how the new address gets registered. A peer of
+/// version 2 checks nothing, so a node refuses that peer's small and large lanes while its own address is
+/// registered to another node.
+///
 /// # Threads
 ///
 /// A messenger may be used by any thread. Handlers and callbacks run on the executors that they were
@@ -77,7 +87,7 @@
 /// there when the loop has its turn go out with one flush.
 ///
 /// A lane connects when it has something to send. While it cannot, it waits before it tries again, twice
-/// as long each time, with jitter, up to a limit; a connection from the peer ends the waiting. What is
+/// as long each time, with jitter, up to a limit (1 s on the urgent lane); a connection from the peer ends the waiting. What is
 /// queued when an attempt fails is dropped as unreachable. A connection that takes nothing for too long
 /// is given up.
 /// When a connection of the urgent lane has ended it is made again at once: if no process listens there any more, the
@@ -139,6 +149,7 @@
 /// | version   |     1 | the one to be used                                                      |
 /// | flags     |     1 | 1 payloads may be compressed                                            |
 /// | reason    |   ... | string, for the log of who was refused                                  |
+/// | host id   |    16 | of the accepting node; only in a welcome of version 3 or later          |
 /// | checksum  |     4 | CRC32C of all before                                                    |
 ///
 /// The versions stand at the same place in every version of the greeting, so that a later one can be

@@ -60,7 +60,12 @@ final class TestPeer implements AutoCloseable {
         }
     }
 
-    private TestPeer(String cluster, Endpoint self, MessagingOptions options, IoTransport io)
+    private TestPeer(
+            String cluster,
+            Endpoint self,
+            HostDirectory hosts,
+            MessagingOptions options,
+            IoTransport io)
             throws IOException {
         IoTransport kind = io.usable();
         loops =
@@ -71,6 +76,7 @@ final class TestPeer implements AutoCloseable {
                 new NettyTransport(
                         cluster,
                         self,
+                        hosts,
                         options,
                         sockets,
                         System::nanoTime,
@@ -130,14 +136,21 @@ final class TestPeer implements AutoCloseable {
             IoTransport io,
             boolean handling)
             throws IOException {
-        TestPeer peer = new TestPeer(cluster, self, options, io);
+        TestPeer peer = new TestPeer(cluster, self, HostDirectory.NONE, options, io);
         peer.transport.start(peer.new Keeping(handling));
+        return peer;
+    }
+
+    /// One that presents and checks host ids.
+    static TestPeer start(Endpoint self, HostDirectory hosts) throws IOException {
+        TestPeer peer = new TestPeer("test", self, hosts, options(), IoTransport.AUTO);
+        peer.listen();
         return peer;
     }
 
     /// One that does not want to hear anything yet.
     static TestPeer startDeaf(Endpoint self) throws IOException {
-        return new TestPeer("test", self, options(), IoTransport.AUTO);
+        return new TestPeer("test", self, HostDirectory.NONE, options(), IoTransport.AUTO);
     }
 
     void listen() {
