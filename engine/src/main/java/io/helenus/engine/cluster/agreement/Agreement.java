@@ -297,6 +297,14 @@ public final class Agreement {
         return end();
     }
 
+    /// An earlier call ended with an `Error` and may have left this state machine half updated. It halts, so that
+    /// proposals fail with the reason instead of hanging.
+    public List<AgreementEffect> onInternalError(String error, long nowNanos) {
+        begin(nowNanos);
+        halt("The metadata service failed with %s; restart the node".formatted(error));
+        return end();
+    }
+
     public List<AgreementEffect> onTick(long nowNanos) {
         begin(nowNanos);
         if (halted == null) {

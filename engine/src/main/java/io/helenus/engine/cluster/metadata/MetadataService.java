@@ -411,8 +411,8 @@ public final class MetadataService implements ClusterMetadata {
             executor.execute(() -> {
                 try {
                     task.run();
-                } catch (RuntimeException e) {
-                    LOG.error("Looking after the metadata failed", e);
+                } catch (RuntimeException | Error e) {
+                    LOG.error("A task of the metadata service failed", e);
                 }
             });
         } catch (RejectedExecutionException e) {
@@ -458,11 +458,20 @@ public final class MetadataService implements ClusterMetadata {
         if (closed) {
             return;
         }
-        List<AgreementEffect> effects = action.get();
+        try {
+            performAll(action.get());
+        } catch (Error e) {
+            LOG.error("The metadata service failed", e);
+            performAll(agreement.onInternalError(e.toString(), now()));
+        }
+        scheduleWake();
+    }
+
+    private void performAll(List<AgreementEffect> first) {
+        List<AgreementEffect> effects = first;
         while (!effects.isEmpty()) {
             effects = perform(effects);
         }
-        scheduleWake();
     }
 
     private void scheduleWake() {
@@ -603,7 +612,7 @@ public final class MetadataService implements ClusterMetadata {
         for (ClusterListener listener : listeners) {
             try {
                 listener.changed(before, after);
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.error("A listener of the cluster's state failed", e);
             }
         }

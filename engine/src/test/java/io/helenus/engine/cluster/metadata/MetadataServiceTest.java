@@ -92,6 +92,34 @@ final class MetadataServiceTest {
     }
 
     @Test
+    void aStackOverflowFailsOneChangeAndNoLaterOne() throws IOException {
+        Member one = cluster.create();
+        one.service.addListener((_, _) -> {
+            throw new StackOverflowError();
+        });
+        Outcome outcome =
+                cluster.await(one.service.propose(_ -> {
+                    throw new StackOverflowError();
+                }));
+
+        assertThat(outcome).isInstanceOf(Outcome.Refused.class);
+        var _ = create(one);
+    }
+
+    @Test
+    void afterAnyOtherErrorChangesFailWithTheReason() throws IOException {
+        Member one = cluster.create();
+        Outcome outcome =
+                cluster.await(one.service.propose(_ -> {
+                    throw new NoClassDefFoundError("Missing");
+                }));
+
+        assertThat(outcome.toString()).contains("NoClassDefFoundError: Missing");
+        assertThat(cluster.await(one.service.propose(ddl(CREATE))).toString())
+                .contains("restart the node");
+    }
+
+    @Test
     void agreedMeansThatAllHaveAppliedIt() throws IOException {
         Member one = cluster.create();
         Member two = cluster.join(2);
