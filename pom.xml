@@ -34,13 +34,14 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <java.release>25</java.release>
-    <!-- -Dcompiler.checks=-proc:none compiles several times as fast, for those who only want the result. -->
-    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.helenus -XepOpt:NullAway:HandleTestAssertionLibraries=true -XepOpt:NullAway:ExcludedFieldAnnotations=org.junit.jupiter.api.io.TempDir,org.openjdk.jmh.annotations.Param -XepOpt:NullAway:ExternalInitAnnotations=org.openjdk.jmh.annotations.State -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:EnumOrdinal:OFF -Xep:OperatorPrecedence:OFF -Xep:NotJavadoc:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:AssignmentExpression:OFF</compiler.checks>
     <!-- Maven resolves this to the directory that holds .mvn, from whichever module it is started. -->
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
     <test.heap>1g</test.heap>
     <test.forks>1</test.forks>
     <test.flags/>
+    <test.excluded>ci,thorough</test.excluded>
+    <helenus.ci>false</helenus.ci>
+    <helenus.thorough>false</helenus.thorough>
     <!-- Most classes of tests run for seconds: the second compiler would cost more than it saves. -->
     <test.compiler>-XX:TieredStopAtLevel=1</test.compiler>
     <!-- Javadoc is for those who write programs against a module; such a module sets this to false. -->
@@ -324,6 +325,32 @@
     </pluginManagement>
     <plugins>
       <plugin>
+        <!-- Test sources that every module shares. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <id>shared-tests</id>
+            <phase>generate-test-sources</phase>
+            <goals>
+              <goal>add-test-source</goal>
+              <goal>add-test-resource</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${root.dir}/test/src/shared/java</source>
+              </sources>
+              <resources>
+                <resource>
+                  <directory>${root.dir}/test/src/shared/resources</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
@@ -335,32 +362,7 @@
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-path,-requires-automatic,-requires-transitive-automatic,-options</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>${compiler.checks}</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-            <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-            <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${error-prone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <plugin>
@@ -374,9 +376,11 @@
           <forkCount>${test.forks}</forkCount>
           <trimStackTrace>false</trimStackTrace>
           <runOrder>alphabetical</runOrder>
-          <excludedGroups>thorough</excludedGroups>
+          <excludedGroups>${test.excluded}</excludedGroups>
           <systemPropertyVariables>
             <helenus.root>${root.dir}</helenus.root>
+            <helenus.ci>${helenus.ci}</helenus.ci>
+            <helenus.thorough>${helenus.thorough}</helenus.thorough>
             <jqwik.database>${project.build.directory}/jqwik.database-${surefire.forkNumber}</jqwik.database>
           </systemPropertyVariables>
         </configuration>
@@ -467,9 +471,8 @@
       </build>
     </profile>
     <profile>
-      <!-- What needs a JDK 25 in Maven's own JVM: google-java-format; a compiler that stays warm from one
-           module to the next (its access to the JDK's compiler is in .mvn/jvm.config); and two JVMs that
-           share the test classes of a module, as many tests wait or use one CPU. -->
+      <!-- Maven itself runs on a JDK 25: the compiler stays warm from one module to the next, and two JVMs share
+           the test classes of a module. With several forks Surefire loads those classes in Maven's own JVM. -->
       <id>jdk25</id>
       <activation>
         <jdk>[25,26)</jdk>
@@ -485,6 +488,85 @@
             <configuration>
               <fork>false</fork>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Every test with all its tries and with fresh seeds, Error Prone, NullAway and the formatter. Maven itself
+           must run on a JDK 25; its access to the compiler's internals is granted in .mvn/jvm.config. -->
+      <id>ci</id>
+      <properties>
+        <helenus.ci>true</helenus.ci>
+        <test.excluded>thorough</test.excluded>
+        <error-prone.flags>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:MissingSummary:OFF -Xep:StringSplitter:OFF -Xep:EqualsGetClass:OFF -Xep:EnumOrdinal:OFF -Xep:OperatorPrecedence:OFF -Xep:NotJavadoc:OFF -Xep:StatementSwitchToExpressionSwitch:OFF -Xep:AssignmentExpression:OFF</error-prone.flags>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Makes the compiler plugin forget a build without the checks. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>recompile</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${error-prone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone.flags} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.helenus</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${error-prone.flags} -Xep:NullAway:OFF -XepOpt:NullAway:AnnotatedPackages=io.helenus</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
@@ -516,25 +598,13 @@
       </build>
     </profile>
     <profile>
-      <!-- The same tests with many more tries, and those that take minutes each. -->
+      <!-- Every test with many more tries, and those that take minutes each. -->
       <id>thorough</id>
       <properties>
+        <helenus.thorough>true</helenus.thorough>
+        <test.excluded/>
         <test.compiler/>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <excludedGroups combine.self="override"/>
-              <systemPropertyVariables>
-                <helenus.thorough>true</helenus.thorough>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
   </profiles>
 </project>

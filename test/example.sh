@@ -45,9 +45,8 @@ for entry in "$lent"/* "$lent"/io/*; do
 done
 
 run "git clone" git clone -q --depth 1 "$url" "$work/helenus"
-# Without what is for Helenus's developers and commands: tests, checks, caches for a quick start.
 run "mvn install" mvn -f "$work/helenus" -Dmaven.repo.local="$repository" -Dmaven.test.skip=true \
-  -Dcompiler.checks=-proc:none -Dspotless.check.skip -P "!train${packages:+,dist}" install
+  ${packages:+-Pdist} install
 if [ -n "$packages" ]; then
   cp -p "$work"/helenus/tools/target/dist/* "$packages"
 fi

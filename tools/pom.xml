@@ -95,13 +95,9 @@
 
   <profiles>
     <profile>
-      <!-- Caches of classes for a quick start; needs a shell. -->
-      <id>train</id>
-      <activation>
-        <os>
-          <family>unix</family>
-        </os>
-      </activation>
+      <!-- AOT caches, with which the many processes of these tests start faster. Other builds leave the training to
+           the launcher. -->
+      <id>ci</id>
       <build>
         <plugins>
           <plugin>

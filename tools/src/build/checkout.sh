@@ -1,6 +1,6 @@
 # shellcheck shell=bash
-# Sourced by the launcher in a source checkout, with its variables home and target and its function fail: builds
-# what is missing, or older than its sources.
+# Sourced by the launcher in a source checkout, with its variables home and target and its functions fail and
+# caches_fit: builds what is missing, or older than its sources.
 : "${home:?}" "${target:?}"
 
 # Sets newest to what was built last.
@@ -29,13 +29,20 @@ build() {
   echo "$1" >&2
   mkdir -p "$target"
   local log=$target/build.log
-  # Without tests and checks, which take several times as long as the rest.
-  (cd "$home" && HELENUS_BUILDING=1 mvn -q -Dmaven.test.skip -Dcompiler.checks=-proc:none -Dspotless.check.skip \
-    -pl tools -am package) </dev/null >"$log" 2>&1 ||
+  (cd "$home" && HELENUS_BUILDING=1 mvn -q -Dmaven.test.skip -pl tools -am package) </dev/null >"$log" 2>&1 ||
     fail "The build failed; the end of $log:" "$(tail -n 20 "$log")"
-  # Maven forgets that it has compiled, so that `mvn verify` does so with its checks.
-  rm -f "$home"/*/target/maven-status/maven-compiler-plugin/compile/default-compile/inputFiles.lst
   touch "$target/built" # jars whose content did not change keep their age
+}
+
+# Makes the AOT caches once for each build, whether or not that succeeds.
+train_if_needed() {
+  local train=$home/tools/src/build/train.sh
+  if caches_fit || [ ! -x "$train" ] || [ ! -w "$target" ] || { is_built && [ "$target/trained" -nt "$newest" ]; }; then
+    return
+  fi
+  echo 'Preparing quick starts; this is done once after a build and takes about ten seconds.' >&2
+  touch "$target/trained"
+  "$train" "$home/tools/bin/helenus" "$target" </dev/null >&2
 }
 
 build_if_needed() {
@@ -44,4 +51,5 @@ build_if_needed() {
   elif is_stale; then
     build 'Building Helenus again, as its sources have changed; this takes a minute or two.'
   fi
+  train_if_needed
 }

@@ -4,7 +4,8 @@
 #
 #   train.sh LAUNCHER CACHES [JAVA_HOME]
 #
-# Called by the build, and by the launcher of an installation without a Java of its own when it meets a new one;
+# Called by the build of CI, by the launcher after any other build, and by the launcher of an
+# installation without a Java of its own when it meets a new one;
 # java-release and build then say which Java and which jars the caches are for. Where it fails, everything works
 # without them, only slower; so this never fails its caller.
 set -u

@@ -45,6 +45,7 @@ SELECT * FROM k WHERE k = [{1, 2}] AND c > [{a: 0}];
 | : [{1, 2}], [{a: 1, b: null}]
 CREATE TABLE d (k int PRIMARY KEY, v vector<float, 2147483647>);
 | CREATED TABLE
+@ ! 2200 A value of type vector<float, 2147483647> takes 2147483647 bytes or more; the limit is 16777216
 CREATE TABLE e (k int PRIMARY KEY, v vector<float, 2147483648>);
 | ! 2000 Failed parsing statement: [CREATE TABLE e (k int PRIMARY KEY, v vector<float, 2147483648>)] reason: NumberFormatException For input string: "2147483648"
 CREATE TABLE e (k int PRIMARY KEY, v vector<duration, 2>);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.commitlog.LogHarness.Part;
 import io.helenus.commitlog.LogHarness.Replayed;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// two losses, with a restart in between.
 class PowerLossCrashTest {
     private static final int TABLES = 4;
-    private static final int STORIES = Boolean.getBoolean("helenus.thorough") ? 10_000 : 500;
+    private static final int STORIES = Effort.tries(500, 10_000);
 
     @TempDir Path directory;
 

@@ -15,6 +15,7 @@ import io.helenus.engine.storage.SimulatedDisk;
 import io.helenus.engine.storage.Snapshot;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.transport.TransportOptions;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
@@ -38,8 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
 /// snapshots. What was not is there as a whole or not at all, and nothing is left over.
 class PowerLossNodeTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
-    private static final int LOSSES = THOROUGH ? 1_500 : 50;
-    private static final int FORCES = 12; // tried, if not all are
+    private static final int LOSSES = Effort.tries(50, 1_500);
+    private static final int FORCES = Effort.tries(12); // tried, if not all are
     private static final int STEPS = 70;
     private static final long SETTLE_SECONDS = 120;
     private static final long POLL_NANOS = 1_000_000;
@@ -48,7 +49,7 @@ class PowerLossNodeTest {
 
     @Test
     void allThatWasAcknowledgedIsThere() throws Exception {
-        long seed = Long.getLong("helenus.power.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.power.seed");
         Random random = new Random(seed);
         long operations = new Run(random.nextLong()).run(Long.MAX_VALUE, false);
         assertThat(operations).isGreaterThan(500);
@@ -72,7 +73,7 @@ class PowerLossNodeTest {
     /// depends on its threads too, so that another run with the same seed has other boundaries.
     @Test
     void soItIsWhereverSomethingIsForced() throws Exception {
-        long seed = Long.getLong("helenus.power.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.power.seed");
         Random random = new Random(seed);
         long historySeed = random.nextLong();
         Run whole = new Run(historySeed);

@@ -2,6 +2,7 @@ package io.helenus.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.testing.Reserved;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -31,6 +32,10 @@ class ClusterCommandTest {
 
     /// A cluster of two nodes; the first has the process, the second was stopped.
     private void holdsCluster(long pid, long started) throws IOException {
+        holdsCluster(pid, started, "127.0.7.");
+    }
+
+    private void holdsCluster(long pid, long started, String network) throws IOException {
         Path _ =
                 Files.writeString(
                         directory.resolve("cluster.json"),
@@ -42,7 +47,8 @@ class ClusterCommandTest {
                           {"address": "127.0.7.2", "data_center": "a", "rack": "rack2",
                            "pid": 0, "started": 0}]}
                         """
-                                .formatted(pid, started),
+                                .formatted(pid, started)
+                                .replace("127.0.7.", network),
                         StandardCharsets.UTF_8);
     }
 
@@ -129,15 +135,16 @@ class ClusterCommandTest {
 
     @Test
     void aPortOfAnotherProgramIsNamed() throws IOException {
+        String network = Reserved.network();
         try (ServerSocket other = new ServerSocket()) {
-            other.bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.7.2"), 7000));
-            holdsCluster(0, 0);
+            other.bind(new InetSocketAddress(InetAddress.ofLiteral(network + 2), 7000));
+            holdsCluster(0, 0, network);
 
             assertThat(run("start", "--data", directory.toString())).isEqualTo(1);
         }
         assertThat(console.err())
-                .startsWith("helenus cluster: 127.0.7.2:7000 is in use by another program");
-        assertThat(directory.resolve("127.0.7.1")).doesNotExist();
+                .startsWith("helenus cluster: " + network + "2:7000 is in use by another program");
+        assertThat(directory.resolve(network + 1)).doesNotExist();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.helenus.tools;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.json.Json;
+import io.helenus.testing.Reserved;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,10 +28,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Clusters of real processes, each in a network of its own: tests run beside each other, as they wait a lot.
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
+@Tag("ci")
 class ClusterProcessTest {
-    private static final AtomicInteger NETWORKS = new AtomicInteger();
-
-    private final String network = "127.8." + NETWORKS.incrementAndGet() + ".";
+    private final String network = Reserved.network();
 
     @TempDir Path directory;
 

@@ -314,8 +314,6 @@ class LauncherTest {
     void buildsWhatIsMissing() throws Exception {
         Path target = home.resolve("tools").resolve("target");
         Files.delete(target.resolve(TOOLS_JAR));
-        Path status = target.resolve("maven-status/maven-compiler-plugin/compile/default-compile");
-        Path compiled = Files.createFile(Files.createDirectories(status).resolve("inputFiles.lst"));
         Path bin = Files.createDirectories(directory.resolve("maven"));
         script(bin.resolve("mvn"), "echo \"$@\" && touch tools/target/" + TOOLS_JAR);
         Map<String, String> variables = new HashMap<>(withJdk());
@@ -329,9 +327,7 @@ class LauncherTest {
         assertThat(result.out()).contains("io.helenus.tools.Main", "version");
         assertThat(target.resolve("build.log"))
                 .content(StandardCharsets.UTF_8)
-                .isEqualTo(
-                        "-q -Dmaven.test.skip -Dcompiler.checks=-proc:none -Dspotless.check.skip -pl tools -am package\n");
-        assertThat(compiled).as("so that Maven compiles again with its checks").doesNotExist();
+                .isEqualTo("-q -Dmaven.test.skip -pl tools -am package\n");
     }
 
     @Test

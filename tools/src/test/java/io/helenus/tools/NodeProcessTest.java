@@ -8,10 +8,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes as processes: what they print, how they end, and that there is one per directory.
+@Tag("ci")
 class NodeProcessTest {
     private static final Pattern READY =
             Pattern.compile(

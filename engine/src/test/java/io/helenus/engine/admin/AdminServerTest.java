@@ -7,10 +7,9 @@ import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.testing.Reserved;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -82,10 +81,7 @@ class AdminServerTest {
         assertThat(ask("GET", "/v1/messages", "").body().items("peers")).isEmpty();
         assertThat(ask("GET", "/v1/gossip", "").status()).isEqualTo(409);
         node.close();
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
-            port = socket.getLocalPort();
-        }
+        int port = Reserved.port();
         try (Helenus first = gossiping("127.0.0.1", port, "127.0.0.1")) {
             assertThat(first.adminAddress()).isPresent();
             node = gossiping("127.0.0.2", port, "127.0.0.1"); // and that one has answered

@@ -3,11 +3,10 @@ package io.helenus.engine.messaging;
 import io.helenus.engine.messaging.MessageTransport.DropReason;
 import io.helenus.engine.transport.IoTransport;
 import io.helenus.gossip.Endpoint;
+import io.helenus.testing.Reserved;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -120,9 +119,7 @@ final class TestPeer implements AutoCloseable {
 
     /// An address that nobody listens at.
     static Endpoint free(String ip) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(ip))) {
-            return Endpoint.of(ip, socket.getLocalPort());
-        }
+        return Endpoint.of(ip, Reserved.port());
     }
 
     static TestPeer start(Endpoint self) throws IOException {

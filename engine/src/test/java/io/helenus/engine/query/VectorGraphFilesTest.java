@@ -16,11 +16,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A large file of vectors gets its graph beside the running node, also if that was ended before, or the graph is
 /// damaged; queries are answered meanwhile. Takes some seconds, as small files have none.
+@Tag("ci")
 class VectorGraphFilesTest {
     private static final int ROWS = 20_500;
 

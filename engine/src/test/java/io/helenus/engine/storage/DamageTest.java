@@ -10,6 +10,7 @@ import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -179,7 +180,7 @@ class DamageTest {
             byte[] bytes = file.getValue();
             boolean isLog = file.getKey().startsWith(LOG);
             int cutSample = file.getKey().toString().endsWith(".sst") ? CUT_SAMPLE : 1;
-            for (int at = 0; at < bytes.length; at++) {
+            for (int at = 0; at < bytes.length; at += isLog ? 1 : Effort.stride()) {
                 boolean isZero = bytes[at] == 0 && at > 0 && bytes[at - 1] == 0;
                 int sample = isZero ? EMPTY_SAMPLE : isLog ? RECORD_SAMPLE : 1;
                 if (at % sample > 0 && !THOROUGH) {

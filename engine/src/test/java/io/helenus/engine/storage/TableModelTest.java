@@ -2,6 +2,7 @@ package io.helenus.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
@@ -11,9 +12,9 @@ import org.junit.jupiter.api.Test;
 /// must read as the model says, under several configurations of storage. A failure names its seed:
 /// `-Dhelenus.model.seed=…` runs that one again, `-Dhelenus.model.operations=…` runs for longer.
 class TableModelTest {
-    private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int OPERATIONS =
-            Integer.getInteger("helenus.model.operations", THOROUGH ? 1_000_000 : 96_000);
+            Integer.getInteger(
+                    "helenus.model.operations", Math.max(24_000, Effort.tries(96_000, 1_000_000)));
     private static final int STEPS_PER_SEED = 1_500;
 
     private final int[] fates = new int[ModelTable.Fate.values().length];
@@ -25,7 +26,7 @@ class TableModelTest {
             run(given);
             return;
         }
-        long first = System.nanoTime();
+        long first = Effort.seed("helenus.model.first-seed");
         System.out.println("Model: %d operations, seeds of %d".formatted(OPERATIONS, first));
         Random seeds = new Random(first);
         int runs =

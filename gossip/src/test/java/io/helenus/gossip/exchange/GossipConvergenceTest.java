@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.gossip.detector.DetectorSettings;
 import io.helenus.gossip.exchange.GossipSimulation.Node;
+import io.helenus.testing.Effort;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +26,7 @@ final class GossipConvergenceTest {
 
     /// A thousand nodes take as long as all other tests of gossip together.
     static IntStream counts() {
-        return IntStream.of(10, 100, Boolean.getBoolean("helenus.thorough") ? 1000 : 400);
+        return IntStream.of(10, 100, Effort.tries(400, 1000));
     }
 
     @ParameterizedTest

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.gossip.exchange.GossipSimulation.Network;
 import io.helenus.gossip.exchange.GossipSimulation.Node;
+import io.helenus.testing.Effort;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// How often the failure detector is wrong, and how long it takes to be right.
 final class GossipDetectionTest {
     private static final int NODES = 30;
-    private static final int QUIET_MINUTES = Boolean.getBoolean("helenus.thorough") ? 600 : 30;
+    private static final int QUIET_MINUTES = Effort.tries(30, 600);
     private static final int CRASHES = 10;
     private static final Network WIDE = new Network(0, 0, MILLI, 200 * MILLI);
 

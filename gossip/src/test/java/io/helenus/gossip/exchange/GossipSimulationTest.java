@@ -2,15 +2,16 @@ package io.helenus.gossip.exchange;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.testing.Effort;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Random stories under faults; and that bugs planted in the protocol are found by them.
 final class GossipSimulationTest {
-    private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
-    private static final int SEEDS = THOROUGH ? 10_000 : 100;
+    private static final int SEEDS = Effort.tries(100, 10_000);
     private static final int SEEDS_TO_FIND = 40;
 
     /// A mistake in one decision.
@@ -87,6 +88,7 @@ final class GossipSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aFreshStoryEndsWellToo() {
         long seed = System.nanoTime();
         System.out.println("gossip: fresh seed " + seed);

@@ -3,6 +3,7 @@ package io.helenus.gossip.ring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.testing.Effort;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,9 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class TokenAllocatorTest {
-    private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
-    private static final int SEEDS = THOROUGH ? 100 : 25;
-    private static final int SEEDS_OF_LARGE = THOROUGH ? 20 : 4;
+    private static final int SEEDS = Effort.tries(25, 100);
+    private static final int SEEDS_OF_LARGE = Effort.tries(4, 20);
 
     /// Nodes added one by one, by the racks they are in, and how uneven their shares may end.
     record Growth(String name, List<String> racks, int factor, int seeds, double ratioMax) {

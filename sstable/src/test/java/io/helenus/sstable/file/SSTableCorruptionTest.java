@@ -8,6 +8,7 @@ import io.helenus.sstable.file.Items.Range;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class SSTableCorruptionTest {
         Random random = new Random(11);
         List<Item> items = Items.random(random, 8, 12);
         byte[] sound = write(items, Items.smallOptions().withBlockBytes(200));
-        for (int at = 0; at < sound.length; at++) {
+        for (int at = 0; at < sound.length; at += Effort.stride()) {
             byte[] damaged = sound.clone();
             damaged[at] ^= (byte) mask;
             try (SSTableReader reader = open(damaged)) {

@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,6 +77,7 @@ class SSTableRecoveryTest {
     /// One byte at a time. Bytes outside data blocks cost nothing, those inside their own block.
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("ci")
     void aDamagedByteCostsAtMostItsBlock(boolean compressed) throws IOException {
         List<Item> items = Items.random(new Random(11), 12, 4);
         SSTableOptions options =

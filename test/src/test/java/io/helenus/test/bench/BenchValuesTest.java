@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.ByteBuffer;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// The checkers of benchmarks must notice any wrong byte, or what they pass means nothing.
+@Tag("ci")
 final class BenchValuesTest {
     private static final int NOISE_BYTES = 1 << 20;
 

@@ -17,11 +17,13 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A node with a quarter of the usual heap, and clients that ask for more than that: it lives, serves
 /// others meanwhile, and ends when it is told to. `neighbours.sh` tries the same for longer, and measures.
+@Tag("ci")
 final class GreedyClientsTest {
     private static final int ROWS = 4_000;
     private static final int ROW_BYTES = 8_000;

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Processes of the tool and of nodes that end where it hurts, inputs that are bad: what is said, and
 /// what is in the table then. Nothing is lost and nothing doubled.
 @TestInstance(Lifecycle.PER_CLASS)
+@Tag("ci")
 final class BulkFaultTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int ROWS = 40_000;

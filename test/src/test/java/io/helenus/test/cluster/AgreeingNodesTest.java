@@ -25,6 +25,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Real nodes on addresses of this machine become one database that agrees on its members, tokens and
 /// schema.
 @Timeout(600)
+@Tag("ci")
 final class AgreeingNodesTest {
     private static final String CLUSTER = "agreeing";
 

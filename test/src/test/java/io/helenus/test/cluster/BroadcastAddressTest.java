@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Two nodes that listen at all addresses, as containers do, and tell others which ones to use.
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
+@Tag("ci")
 final class BroadcastAddressTest {
     @TempDir Path directory;
 

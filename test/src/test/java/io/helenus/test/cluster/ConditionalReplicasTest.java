@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Conditional writes where each row is on two of three nodes, asked through each of these in turn.
 @Timeout(600)
+@Tag("ci")
 final class ConditionalReplicasTest {
     private static final int NODES = 3;
     private static final int ROWS = 30;

@@ -14,12 +14,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Three processes, three clients that contradict each other, and kills: one schema at the end, and
 /// it is what the clients were told.
+@Tag("ci")
 final class ConflictingSchemaTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int STATEMENTS =

@@ -39,6 +39,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// What the Java driver sees of three nodes, and what it hears when one of them goes, comes back, or a
 /// fourth one joins.
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
+@Tag("ci")
 final class DriverViewTest {
     private static final String NETWORK = "127.0.9.";
     private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -18,12 +18,14 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Real nodes on addresses of this machine find each other, and notice who is gone.
 @Timeout(600)
+@Tag("ci")
 final class GossipingNodesTest {
     private static final String CLUSTER = "gossiping";
 

@@ -7,6 +7,7 @@ import io.helenus.test.node.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A replica is away while others are written to. The node that kept its writes ends, too, and is started again; then
 /// the replica has all of them, and can serve alone.
 @Timeout(600)
+@Tag("ci")
 final class HintedHandoffTest {
     private static final int NODES = 3;
     private static final int AWAY = 2;

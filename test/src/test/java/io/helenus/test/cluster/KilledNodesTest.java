@@ -25,12 +25,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What clients are promised holds while nodes are killed, stand still and come back.
 @Timeout(600)
+@Tag("ci")
 final class KilledNodesTest {
     private static final int FAULTS = Boolean.getBoolean("helenus.thorough") ? 30 : 2;
     private static final int NODES = 3;

@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A row that is larger than a message between these nodes (31 MiB), and lies in several files of one of them.
 @Timeout(600)
+@Tag("ci")
 final class LargeRowReplicasTest {
     private static final int NODES = 2;
     private static final int ELEMENTS = 33;

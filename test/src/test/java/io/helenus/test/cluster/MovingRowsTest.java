@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Nodes come and go while their tables have rows, and every node finds all of them all the time.
 @Timeout(600)
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
+@Tag("ci")
 final class MovingRowsTest {
     private static final String NETWORK = "127.0.0.8";
     private static final int ROWS = 1_000;

@@ -4,7 +4,6 @@ import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.ServerProgram;
 import io.helenus.test.node.Waiting;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,15 +12,7 @@ import java.util.List;
 
 /// Nodes that are processes, all on one address: `helenus server` each. One thread kills them.
 final class ProgramCluster implements AutoCloseable {
-    /// Of this JVM: another one may look for free ports at the same time.
-    private static final String ADDRESS =
-            "127.23.%d.%d"
-                    .formatted(
-                            ProcessHandle.current().pid() >> 8 & 0xff,
-                            ProcessHandle.current().pid() & 0xff);
-
-    private static final int PORT_MIN = 23_000;
-    private static final int PORTS_END = 23_100;
+    private static final String ADDRESS = "127.0.0.1";
 
     /// Shorter than usual, as tests wait for them.
     private static final String[] SETTINGS = {
@@ -66,7 +57,7 @@ final class ProgramCluster implements AutoCloseable {
     }
 
     private static InetSocketAddress free() throws IOException {
-        return FreePorts.at(InetAddress.ofLiteral(ADDRESS), PORT_MIN, PORTS_END);
+        return FreePorts.at(ADDRESS);
     }
 
     int size() {

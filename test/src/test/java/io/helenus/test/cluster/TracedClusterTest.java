@@ -6,12 +6,14 @@ import com.datastax.oss.driver.api.core.cql.QueryTrace;
 import com.datastax.oss.driver.api.core.cql.TraceEvent;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A trace has what other nodes did for a request.
 @Timeout(600)
+@Tag("ci")
 final class TracedClusterTest {
     @TempDir Path directory;
 

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// What comes to the port of other nodes, or answers there, and does not belong to them: a line in the
 /// log that says what it was, and nothing else happens.
 @Timeout(600)
+@Tag("ci")
 final class UnwelcomePeersTest {
     private static final String CLUSTER = "unwelcoming";
     private static final String PARTITIONERS = "its partitioner is %s, here it is %s";

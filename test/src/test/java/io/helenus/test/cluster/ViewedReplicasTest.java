@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Four nodes, of which two have each row, and often others the row of a materialized view that follows from it. One is
 /// away for a while: in the end the view has what its table has.
 @Timeout(600)
+@Tag("ci")
 final class ViewedReplicasTest {
     private static final int NODES = 4;
     private static final int AWAY = 3;

@@ -16,11 +16,13 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Clients that compete for the same rows with IF see one order of what happened, also when the node is killed
 /// meanwhile.
+@Tag("ci")
 final class ConditionalCrashTest {
     private static final int KILLS = Boolean.getBoolean("helenus.thorough") ? 100 : 3;
     private static final int CLIENTS = 8;

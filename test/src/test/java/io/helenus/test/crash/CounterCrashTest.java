@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.helenus.test.node.Keyspaces;
+import io.helenus.testing.Effort;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -40,7 +41,7 @@ final class CounterCrashTest {
 
     @Test
     void eachAcknowledgedAdditionCountsOnce() throws Exception {
-        long seed = Long.getLong("helenus.crash.seed", System.nanoTime());
+        long seed = Effort.seed("helenus.crash.seed");
         Random random = new Random(seed);
         for (int row = 0; row < ROWS; row++) {
             acknowledged[row] = new AtomicLong();

@@ -23,10 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// No acknowledged write is lost, and no batch halved, whenever the process is killed.
+@Tag("ci")
 final class CrashTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int KILLS_PER_PHASE = THOROUGH ? 10 : 2;

@@ -13,12 +13,14 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// `kill -9` while a process keeps hints: the next one delivers all that were said to be kept.
 @Timeout(600)
+@Tag("ci")
 final class HintsKillTest {
     private static final Pattern KEPT = Pattern.compile("kept (\\d+)\\R");
     private static final Pattern ENOUGH = Pattern.compile("kept \\d{5}\\R");

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// What [CrashProgram] does, a few times.
+@Tag("ci")
 final class RandomCrashTest {
     private static final int KILLS = Boolean.getBoolean("helenus.thorough") ? 200 : 10;
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Clients write to a table with materialized views while the node flushes, and is killed: then the views have the rows
 /// of the table and no others, whatever was acknowledged.
+@Tag("ci")
 final class ViewCrashTest {
     private static final boolean IS_THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final int KILLS = IS_THOROUGH ? 50 : 1;

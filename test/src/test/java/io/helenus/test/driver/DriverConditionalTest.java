@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Conditional writes that are all on their way at a time, so that most of them wait for their turn.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverConditionalTest {
     private static final int CLIENTS = 100;
     private static final int ELEMENTS = 1_000;

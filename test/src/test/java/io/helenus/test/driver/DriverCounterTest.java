@@ -18,12 +18,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Counters that many add to at a time.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverCounterTest {
     private static final int ADDITIONS = 400;
     private static final int PAGES = 3;

@@ -16,6 +16,7 @@ import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Errors arrive as the driver's own class for their code, with a text that names what is wrong.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverErrorsTest {
     record Refused(String cql, Class<? extends Throwable> error, String named) {}
 

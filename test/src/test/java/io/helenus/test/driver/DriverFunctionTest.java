@@ -24,10 +24,12 @@ import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// User-defined functions and aggregates as applications meet them: through a driver, before and after a restart.
+@Tag("ci")
 final class DriverFunctionTest {
     private static final int EVENT_SECONDS_MAX = 120;
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Adversarial values as clustering keys, over the wire: which rows come of them, and in what order, as
 /// Apache Cassandra answered. The values are sent as raw bytes, so that no codec tidies them.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverKeyOrderTest {
     private static final Path GOLDEN =
             Path.of(

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Materialized views as drivers see them, and what they have of tables that were there before them.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverMaterializedViewTest {
     private static final int ROWS = 3_000;
     private static final String UNBUILT = "SELECT * FROM system.view_builds_in_progress";

@@ -10,10 +10,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A search for the nearest vectors looks at many rows, and answers with few.
+@Tag("ci")
 final class DriverNearestTest {
     private static final int ROWS = 10_000;
 

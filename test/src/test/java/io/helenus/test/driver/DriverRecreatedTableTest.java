@@ -9,12 +9,14 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import java.util.Objects;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// A table that is dropped and made anew while statements on it are prepared.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverRecreatedTableTest {
     @ParameterizedTest
     @EnumSource(Wire.class)

@@ -14,10 +14,12 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A session outlives its server's restart: prepared statements, schema, identity and data are there.
+@Tag("ci")
 final class DriverRestartTest {
     private static final int SECONDS_MAX = 240;
 

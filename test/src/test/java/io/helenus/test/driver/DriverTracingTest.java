@@ -12,11 +12,13 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.cql.TraceEvent;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Traces as the Java driver fetches them.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverTracingTest {
     private static QueryTrace trace(CqlSession session, Statement<?> statement) {
         return session.execute(statement.setTracing(true)).getExecutionInfo().getQueryTrace();

@@ -29,12 +29,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Each CQL type there and back: bound by place and by name, prepared and not, null and unset.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverTypesTest {
     /// A type, and values that must come back equal.
     record Typed(String cql, List<Object> values) {

@@ -9,11 +9,13 @@ import com.datastax.oss.protocol.internal.util.Bytes;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// What a node shows of itself in `system_views`.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverViewsTest {
     private static Row only(CqlSession session, String cql) {
         return Objects.requireNonNull(session.execute(cql).one(), cql);

@@ -13,11 +13,13 @@ import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import com.datastax.oss.driver.api.core.servererrors.UnavailableException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Consistency levels of batches and of conditional writes, where each row has one copy.
 @ExtendWith(SharedServer.Extension.class)
+@Tag("ci")
 final class DriverWriteLevelsTest {
     private CqlSession session;
     private String table;

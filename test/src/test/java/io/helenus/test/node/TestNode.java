@@ -21,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 public final class TestNode implements AutoCloseable {
     public static final String DATACENTER = "datacenter1";
     private static final int SEGMENT_BYTES = 8 << 20;
-    private static final int STORAGE_PORT = 7000;
+    private static final int STORAGE_PORT = 0; // it does not listen for other nodes
     private static final long MEMTABLE_BYTES = 128L << 20;
     private static final long CACHE_BYTES = 64L << 20;
     private static final int READER_THREADS = 4;

@@ -2,8 +2,10 @@ package io.helenus.test.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.testing.Effort;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -12,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class MetadataSimulationTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final long SEEDS =
-            Long.getLong("helenus.simulation.seeds", THOROUGH ? 20_000 : 200);
+            Long.getLong("helenus.simulation.seeds", Effort.tries(200, 20_000));
     private static final long FIRST_SEED = Long.getLong("helenus.simulation.first-seed", 1);
     private static final long REPORT_EVERY = 1_000;
     private static final @Nullable Long ONE_SEED = Long.getLong("helenus.seed");
@@ -51,6 +53,7 @@ final class MetadataSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aFreshStoryEndsWellToo() {
         long seed = System.nanoTime();
         System.out.println("metadata: fresh seed " + seed);
@@ -70,6 +73,7 @@ final class MetadataSimulationTest {
 
     @ParameterizedTest
     @MethodSource("planted")
+    @Tag("ci")
     void aPlantedBugIsFound(PlantedBug bug) {
         long first = THOROUGH ? 1 : bug.firstSeed();
         Simulation.Failure found = Stories.find(bug, first, bug.seedsMax());

@@ -2,14 +2,16 @@ package io.helenus.test.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.testing.Effort;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /// Conditional writes over replicas under all faults; and that mistakes planted in them are found.
 final class PaxosSimulationTest {
-    private static final long SEEDS = Boolean.getBoolean("helenus.thorough") ? 1_000_000 : 5_000;
+    private static final long SEEDS = Effort.tries(5_000, 1_000_000);
     private static final long MISTAKE_SEEDS = 4 * SEEDS;
     private static final long FIRST_SEED = Long.getLong("helenus.simulation.first-seed", 1);
 
@@ -28,6 +30,7 @@ final class PaxosSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aFreshStoryEndsWellToo() {
         assertThat(run(System.nanoTime())).isNotNegative();
     }
@@ -48,6 +51,7 @@ final class PaxosSimulationTest {
 
     @ParameterizedTest
     @MethodSource("mistakes")
+    @Tag("ci")
     void aPlantedMistakeIsFound(PaxosMistake mistake) {
         String found = null;
         for (long seed = 1; found == null && seed <= MISTAKE_SEEDS; seed++) {

@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Exports over a line that breaks, as when the node is killed and started again, and one on which
 /// nothing comes any more, as when it is stopped or much too busy.
+@Tag("ci")
 class ExportFaultTest {
     private static final int ROWS = 20_000;
     private static final long BYTES_BETWEEN = 300_000;

@@ -3,13 +3,13 @@ package io.helenus.tools.bulk;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.testing.Reserved;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -21,9 +21,7 @@ final class ToolNode implements AutoCloseable {
     private String err = "";
 
     ToolNode(Path directory, String... statements) throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            storagePort = socket.getLocalPort();
-        }
+        storagePort = Reserved.port();
         node =
                 Helenus.embedded()
                         .dataDirectory(directory.resolve("node"))

@@ -236,9 +236,12 @@ final class Proposer {
             return new Planned(entry, null);
         } catch (RuntimeException e) { // whatever the planner throws is its answer
             return new Planned(null, e);
-        } catch (StackOverflowError e) { // planning changes no state, so the next proposal can go ahead
+        } catch (
+                StackOverflowError
+                        e) { // planning changes no state, so the next proposal can go ahead
             return new Planned(
-                    null, new IllegalArgumentException("The change is nested too deeply to apply", e));
+                    null,
+                    new IllegalArgumentException("The change is nested too deeply to apply", e));
         }
     }
 

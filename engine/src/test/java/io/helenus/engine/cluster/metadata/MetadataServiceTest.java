@@ -98,9 +98,10 @@ final class MetadataServiceTest {
             throw new StackOverflowError();
         });
         Outcome outcome =
-                cluster.await(one.service.propose(_ -> {
-                    throw new StackOverflowError();
-                }));
+                cluster.await(
+                        one.service.propose(_ -> {
+                            throw new StackOverflowError();
+                        }));
 
         assertThat(outcome).isInstanceOf(Outcome.Refused.class);
         var _ = create(one);
@@ -110,9 +111,10 @@ final class MetadataServiceTest {
     void afterAnyOtherErrorChangesFailWithTheReason() throws IOException {
         Member one = cluster.create();
         Outcome outcome =
-                cluster.await(one.service.propose(_ -> {
-                    throw new NoClassDefFoundError("Missing");
-                }));
+                cluster.await(
+                        one.service.propose(_ -> {
+                            throw new NoClassDefFoundError("Missing");
+                        }));
 
         assertThat(outcome.toString()).contains("NoClassDefFoundError: Missing");
         assertThat(cluster.await(one.service.propose(ddl(CREATE))).toString())

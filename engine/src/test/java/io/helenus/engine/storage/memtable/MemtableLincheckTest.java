@@ -13,12 +13,14 @@ import org.jetbrains.lincheck.datastructures.ManagedStrategyGuaranteeKt;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 import org.jetbrains.lincheck.datastructures.Param;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Lincheck tries the interleavings of writers that change two rows at once and of readers that look at
 /// both. What is queued for another writer counts as concurrent until it is applied, so a write here
 /// ends when it is visible: it helps by reading until then.
 @Param(name = "value", gen = IntGen.class, conf = "1:3")
+@Tag("ci")
 public class MemtableLincheckTest {
     private static final int SCENARIOS = Boolean.getBoolean("helenus.thorough") ? 10 : 4;
     private static final byte[] KEY = {1};

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.helenus.testing.Effort;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,19 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /// Nodes with their rows under all faults.
 final class DataSimulationTest {
-    private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
-    private static final String SEEDS_PROPERTY = "helenus.simulation.seeds";
-    private static final long SEEDS = Long.getLong(SEEDS_PROPERTY, THOROUGH ? 20_000 : 300);
-
-    /// Runs in any case, however slow the machine is.
-    private static final long SEEDS_MIN = 100;
-
-    /// What a build has for more of them, unless it is asked for a number of seeds.
-    private static final long NANOS_MAX =
-            THOROUGH || System.getProperty(SEEDS_PROPERTY) != null
-                    ? Long.MAX_VALUE
-                    : TimeUnit.SECONDS.toNanos(30);
-
+    private static final long SEEDS =
+            Long.getLong("helenus.simulation.seeds", Effort.tries(300, 20_000));
     private static final long FIRST_SEED = Long.getLong("helenus.simulation.first-seed", 1);
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.helenus.engine");
@@ -49,15 +38,12 @@ final class DataSimulationTest {
     @Test
     void clientsFindWhatTheyWereTold() {
         DataStories stories = new DataStories(StoryKind.ALL);
-        long start = System.nanoTime();
-        long count = 0;
-        while (count < SEEDS && (count < SEEDS_MIN || System.nanoTime() - start < NANOS_MAX)) {
-            stories.run(FIRST_SEED + count++, 1, _ -> {});
-        }
+        stories.run(FIRST_SEED, SEEDS, _ -> {});
         System.out.printf("data: from seed %d on: %s%n", FIRST_SEED, stories);
     }
 
     @Test
+    @Tag("ci")
     void aFreshStoryEndsWellToo() {
         long seed = System.nanoTime();
         System.out.println("data: fresh seed " + seed);
@@ -65,6 +51,7 @@ final class DataSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void anAnswerThatCountsTwiceIsFound() throws IOException {
         for (PlantedMistake each : PlantedMistake.all()) {
             if (each.name().equals("the answer of a replica counts twice")) {
