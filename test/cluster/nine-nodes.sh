@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Starts nine nodes in three data centres, and asks the Java, the Node.js and the Python driver what they see:
 # nine hosts, where each is, its tokens, and the replicas of keys, which have to be those that the servers name.
+# Runs the manual's bulk import and checks each replica (bulk-load.sh).
 # Then writes and reads at every consistency level: with all nodes, without one, and without a data centre as well.
 # Each answer has to be what follows from the replicas that are up.
 # Needs what test/drivers/*/run.sh install. nine-nodes.sh [DC:COUNT,...]
@@ -41,6 +42,8 @@ java_program() {
 }
 
 java_program Hosts.java "$work/expected.json"
+
+./bulk-load.sh "$work/cluster"
 
 down=()
 levels() {

@@ -55,11 +55,13 @@
 /// |        |                                | older_than_*     | made before an instant            |
 /// | POST   | `/v1/refresh`                  | keyspace, table  | takes in what lies in the table's |
 /// |        |                                |                  | directory or in its `lost+found`; |
-/// |        |                                |                  | `failed` names what is damaged    |
+/// |        |                                |                  | `failed` names damaged files, and |
+/// |        |                                |                  | those with rows of other nodes    |
 /// | POST   | `/v1/import`                   | keyspace, table, | takes in files, or directories,   |
 /// |        |                                | directories,     | of each all or none, and deletes  |
 /// |        |                                | keep_repaired,   | them there unless `copy` is true  |
-/// |        |                                | no_verify, copy  |                                   |
+/// |        |                                | no_verify, copy, | (refuses rows of other nodes      |
+/// |        |                                | no_tokens        | unless `no_tokens` is true)       |
 /// | POST   | `/v1/discard`                  | keyspace, table, | gives up a damaged file: moves it |
 /// |        |                                | file             | to the table's `lost+found`       |
 /// | GET    | `/v1/backup`                   |                  | whether flushed files are kept    |

@@ -44,7 +44,7 @@ final class NodeViewChecks implements ViewCheckRoutes.Checks {
 
     @Override
     public CompletionStage<ViewCheck.Report> check(TableSchema view, boolean repairs) {
-        ViewCheck check = newCheck(view);
+        ViewCheck check = newCheck(view, ConsistencyLevel.QUORUM);
         CompletableFuture<ViewCheck.Report> end = new CompletableFuture<>();
         Runnable work =
                 () -> {
@@ -65,7 +65,7 @@ final class NodeViewChecks implements ViewCheckRoutes.Checks {
         return end;
     }
 
-    private ViewCheck newCheck(TableSchema view) {
+    private ViewCheck newCheck(TableSchema view, ConsistencyLevel level) {
         KeyspaceSchema keyspace = schema.get().keyspace(view.keyspace());
         ViewSchema definition = view.view();
         TableSchema base =
@@ -81,7 +81,7 @@ final class NodeViewChecks implements ViewCheckRoutes.Checks {
                 view,
                 tables.stored(keyspace, base),
                 tables.stored(keyspace, view),
-                ConsistencyLevel.QUORUM,
+                level,
                 wallMicros);
     }
 
@@ -103,7 +103,9 @@ final class NodeViewChecks implements ViewCheckRoutes.Checks {
     private void clean(TableSchema view) {
         toClean.remove(view.id()); // what comes from now on is looked at by another one
         try {
-            long removed = newCheck(view).removeExtra().count();
+            // An imported row may be on one replica only. A quorum could miss it, and its view row
+            // would be deleted.
+            long removed = newCheck(view, ConsistencyLevel.ALL).removeExtra().count();
             if (removed > 0) {
                 LOG.info("{} rows of {} were replaced by imported ones", removed, view);
             }

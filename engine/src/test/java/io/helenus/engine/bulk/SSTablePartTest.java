@@ -99,6 +99,19 @@ class SSTablePartTest {
     }
 
     @Test
+    void rangesAreSubtractedUpToTheEndsOfTheRing() {
+        TokenRanges all = TokenRanges.NONE.complement();
+        assertThat(all.isAll()).isTrue();
+        assertThat(all.complement()).isEqualTo(TokenRanges.NONE);
+        TokenRanges around = TokenRanges.of(List.of(new Arc(50, -50)));
+        assertThat(around.complement()).isEqualTo(TokenRanges.of(List.of(new Arc(-50, 50))));
+        assertThat(around.union(around.complement())).isEqualTo(all);
+        assertThat(around.minus(TokenRanges.of(List.of(new Arc(-60, 55), new Arc(70, 80)))))
+                .isEqualTo(TokenRanges.of(List.of(new Arc(80, -60), new Arc(55, 70))));
+        assertThat(around.minus(all).isEmpty()).isTrue();
+    }
+
+    @Test
     void rangesJoinAndWrap() {
         assertThat(TokenRanges.of(List.of(new Arc(0, 10), new Arc(10, 0))).isAll()).isTrue();
         assertThat(TokenRanges.of(List.of(new Arc(10, 0), new Arc(0, 9))).isAll()).isFalse();
