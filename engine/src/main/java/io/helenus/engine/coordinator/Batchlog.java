@@ -21,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,6 +86,7 @@ final class Batchlog {
     /// @param callback told in any case, perhaps within this call
     void take(byte[] message, WriteCallback callback) {
         TableStore table = storage.table(BatchRow.table());
+        UnaryOperator<WriteCallback> observer = UnaryOperator.identity();
         WriteCallback end = callback;
         try {
             UUID id = BatchRow.idIn(message);
@@ -92,7 +94,7 @@ final class Batchlog {
                 throw new UnknownTableException(BatchRow.table());
             }
             if (message[0] == BatchRow.KEEP) {
-                end = new Keeping(id, callback);
+                observer = task -> new Keeping(id, task);
             } else {
                 open.remove(id);
                 end = new Forgetting(callback);
@@ -101,7 +103,7 @@ final class Batchlog {
             callback.failed(e);
             return;
         }
-        writes.write(new WriteBatch().add(table, message, 1, message.length - 1), end);
+        writes.admit(new WriteBatch().add(table, message, 1, message.length - 1), observer, end);
     }
 
     /// Looks after a batch whose row this node has written along with something else.
@@ -129,6 +131,11 @@ final class Batchlog {
         public void applied() {
             open.put(id, dueNanos());
             callback.applied();
+        }
+
+        @Override
+        public boolean isExpired() {
+            return callback.isExpired();
         }
 
         @Override

@@ -59,11 +59,18 @@ public final class Coordinator {
         replicas = environment.replicas();
         RangeServer ranges = new RangeServer(storage, environment.readers());
         followed = new FollowedWrites(storage, environment.queued(), environment.wallMicros());
-        writes = new LocalWrites(storage, followed);
+        ReplicaAdmission admission =
+                new ReplicaAdmission(
+                        storage, environment.epochs(), environment.nanoTime(), environment.timer());
+        writes =
+                new LocalWrites(
+                        storage, followed, admission, environment.timeouts().write().toNanos());
         calls =
                 new ReplicaCalls(
                         ranges,
                         writes,
+                        admission,
+                        environment.epochs(),
                         environment.missed(),
                         environment.timeouts(),
                         failures,
@@ -105,6 +112,7 @@ public final class Coordinator {
         server =
                 new ReplicaServer(
                         storage,
+                        admission,
                         writes,
                         ranges,
                         spreadCounters,
@@ -266,9 +274,10 @@ public final class Coordinator {
         try {
             if (!storage.mayWrite()) {
                 defer(new WriteBatch().add(table.store(), mutation), false, end);
-                return false;
+            } else if (writes.write(table.store(), mutation, end) == WriteOutcome.APPLIED) {
+                return true;
             }
-            return writes.write(table.store(), mutation, end) == WriteOutcome.APPLIED;
+            return pending(List.of(table.replicas()), end);
         } catch (CommitLogException | StorageFullException e) {
             throw failures.refused(e, end.consistency(), end.type());
         }
@@ -283,15 +292,7 @@ public final class Coordinator {
         if (!batch.isHereOnly()) {
             return spreadWrites.write(batch, end);
         }
-        try {
-            if (!storage.mayWrite()) {
-                defer(batch.writes(), false, end);
-                return false;
-            }
-            return writes.write(batch.writes(), false, end) == WriteOutcome.APPLIED;
-        } catch (CommitLogException | StorageFullException e) {
-            throw failures.refused(e, end.consistency(), end.type());
-        }
+        return writeAlone(batch, false, end);
     }
 
     /// Writes what was decided in a turn of the partition: nobody sees it before it survives a loss of power.
@@ -299,16 +300,43 @@ public final class Coordinator {
     /// @param end told if this returns false
     /// @return whether it is done
     public boolean writeDecided(MutationBatch batch, WriteEnd end) {
-        end.with(failures);
+        return writeAlone(batch, true, end.with(failures));
+    }
+
+    /// Writes to keyspaces that have no other replica.
+    private boolean writeAlone(MutationBatch batch, boolean forced, WriteEnd end) {
         try {
             if (!storage.mayWrite()) {
-                defer(batch.writes(), true, end);
-                return false;
+                defer(batch.writes(), forced, end);
+            } else if (writes.write(batch.writes(), forced, end) == WriteOutcome.APPLIED) {
+                return true;
             }
-            return writes.write(batch.writes(), true, end) == WriteOutcome.APPLIED;
+            return pending(batch.keyspaces(), end);
         } catch (CommitLogException | StorageFullException e) {
             throw failures.refused(e, end.consistency(), end.type());
         }
+    }
+
+    /// A write to the only replica may wait as long as storage needs. Once another node is joining, though, the write
+    /// timeout applies: that node may have streamed the range without the write.
+    ///
+    /// @return false, as the write is not done
+    private boolean pending(List<KeyspaceReplicas> keyspaces, WriteEnd end) {
+        LongSupplier nanoTime = environment.nanoTime();
+        long deadline = nanoTime.getAsLong() + environment.timeouts().write().toNanos();
+        WriteEnd _ =
+                end.expiresWhen(
+                        () -> !areHereOnly(keyspaces) && nanoTime.getAsLong() - deadline >= 0);
+        return false;
+    }
+
+    private static boolean areHereOnly(List<KeyspaceReplicas> keyspaces) {
+        for (KeyspaceReplicas keyspace : keyspaces) {
+            if (!keyspace.areHereOnly()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// Writes when storage has caught up. Until then the request counts as in flight, so its client is
@@ -316,16 +344,7 @@ public final class Coordinator {
     ///
     /// @param forced seen after its record has been forced
     private void defer(WriteBatch borrowed, boolean forced, WriteEnd end) {
-        WriteBatch batch = borrowed.copy();
-        storage.whenMayWrite(() -> {
-            try {
-                if (writes.write(batch, forced, end) == WriteOutcome.APPLIED) {
-                    end.applied();
-                }
-            } catch (RuntimeException e) {
-                end.failed(e);
-            }
-        });
+        writes.enqueue(borrowed.copy(), forced, end);
     }
 
     /// Writes what additions to counters have become.
@@ -363,11 +382,9 @@ public final class Coordinator {
             return spreadCounters.add(
                     new MutationBatch().add(table, increments), end.with(failures));
         }
-        return counters.add(
-                reads,
-                reads.increments().of(table.store(), increments),
-                this::writeResolved,
-                end.with(failures));
+        WriteBatch batch = reads.increments().of(table.store(), increments);
+        return counters.add(reads, batch, this::writeResolved, end.with(failures))
+                || pending(List.of(table.replicas()), end);
     }
 
     /// Adds to counters of several partitions. A batch may have deletions of counters, too.
@@ -376,9 +393,11 @@ public final class Coordinator {
     /// @param end told if this returns false
     /// @return whether it is done
     public boolean add(Reads reads, MutationBatch increments, WriteEnd end) {
-        return increments.isHereOnly()
-                ? counters.add(reads, increments.writes(), this::writeResolved, end.with(failures))
-                : spreadCounters.add(increments, end.with(failures));
+        if (!increments.isHereOnly()) {
+            return spreadCounters.add(increments, end.with(failures));
+        }
+        return counters.add(reads, increments.writes(), this::writeResolved, end.with(failures))
+                || pending(increments.keyspaces(), end);
     }
 
     /// Takes all rows of a table away, on all nodes; does not wait for it.

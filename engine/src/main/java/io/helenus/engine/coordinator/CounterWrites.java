@@ -118,6 +118,10 @@ final class CounterWrites {
 
     /// On the executor, in the partitions' turn.
     private void addLater(WriteBatch increments, Shards shards, Turn turn, WriteEnd end) {
+        if (end.isExpired()) {
+            end.in(turn).failed(RequestDroppedException.expired());
+            return;
+        }
         Reads reads = takeReads();
         try {
             if (add(reads, increments, shards, ReadMode.FILL, end.in(turn))) {

@@ -32,6 +32,12 @@ final class FailureAnswers {
     }
 
     CqlException ofWrite(Throwable failure, ConsistencyLevel consistency, WriteType type) {
+        if (failure instanceof RequestDroppedException) {
+            // A timeout of type CAS would promise that the write is not applied.
+            return type == WriteType.CAS
+                    ? unknown(consistency, 0, 1)
+                    : writeTimeout(consistency, type, 0, 1);
+        }
         return of(ErrorCode.WRITE_FAILURE, consistency, type.name(), failure.getMessage());
     }
 
@@ -69,6 +75,11 @@ final class FailureAnswers {
 
     /// A conditional write of which nobody knows whether it is applied.
     CqlException unknown(ConsistencyLevel level, int received, int required) {
+        return unknown(level, received, required, "");
+    }
+
+    /// @param cause appended to the message
+    CqlException unknown(ConsistencyLevel level, int received, int required, String cause) {
         return new CqlException.Request(
                 ErrorCode.CAS_WRITE_UNKNOWN,
                 level.code(),
@@ -77,8 +88,8 @@ final class FailureAnswers {
                 false,
                 WriteType.CAS.name(),
                 Map.of(),
-                "CAS operation result is unknown - proposal accepted by %d but not a quorum."
-                        .formatted(received));
+                "CAS operation result is unknown - proposal accepted by %d but not a quorum.%s"
+                        .formatted(received, cause.isEmpty() ? "" : " " + cause));
     }
 
     private static CqlException timeout(
@@ -109,6 +120,19 @@ final class FailureAnswers {
             int required,
             Map<ReplicaNode, RuntimeException> failures) {
         return failure(ErrorCode.WRITE_FAILURE, level, type.name(), received, required, failures);
+    }
+
+    /// The failure of a write that a serial read had to make, as a failure of that read.
+    CqlException asReadFailure(CqlException.Request failure, ConsistencyLevel level) {
+        return new CqlException.Request(
+                ErrorCode.READ_FAILURE,
+                level.code(),
+                failure.received(),
+                failure.required(),
+                false,
+                "",
+                failure.failures(),
+                String.valueOf(failure.getMessage()));
     }
 
     private static CqlException failure(

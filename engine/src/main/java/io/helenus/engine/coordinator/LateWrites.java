@@ -97,25 +97,26 @@ final class LateWrites {
             end.accept(Outcome.TOO_OLD);
             return;
         }
-        Ending ending = new Ending(groups.size(), isWritten -> ended(isWritten, end));
+        long begunNanos = calls.admission().nanoTime();
+        Ending ending = new Ending(groups.size(), isWritten -> ended(isWritten, begunNanos, end));
         for (WriteGroup group : groups) {
             if (group.isHereOnly()) { // all others have left
-                calls.writeHere(group.payload(), ending);
+                calls.localWrites().admit(group.payload(), WriteOrigin.HINT, ending);
             } else {
                 group.round(calls, ConsistencyLevel.ANY, WriteType.UNLOGGED_BATCH, age, ending)
-                        .begin();
+                        .replay();
             }
         }
     }
 
     /// Whoever has kept it until now may forget it then.
-    private void ended(boolean isWritten, Consumer<Outcome> end) {
+    private void ended(boolean isWritten, long begunNanos, Consumer<Outcome> end) {
         if (!isWritten) {
             end.accept(Outcome.NOT_YET);
             return;
         }
         var _ =
-                calls.forceKept()
+                calls.forceKept(begunNanos)
                         .whenComplete((isForced, failure) ->
                                 end.accept(
                                         failure == null && isForced

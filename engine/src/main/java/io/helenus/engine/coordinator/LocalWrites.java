@@ -10,47 +10,101 @@ import io.helenus.engine.tracing.Trace;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
-/// Writes to this node's own storage, later if that has to catch up. Any thread.
+/// Applies writes to this node's storage, with their view updates. Writes wait in the [StorageWaitQueue] while storage
+/// catches up. Any thread.
+///
+/// | write | admitted and given a deadline by |
+/// |---|---|
+/// | from another node | [ReplicaRequest] |
+/// | the local replica's part of a client's write | [WriteRound] |
+/// | repair, replay, batchlog entry | the `admit` methods here |
+/// | to a keyspace that has no other replica | nobody: the client's budget bounds it; see [WriteEnd#expiresWhen] |
 final class LocalWrites {
     private final StorageEngine storage;
     private final FollowedWrites followed;
+    private final ReplicaAdmission admission;
+    private final long timeoutNanos;
 
-    LocalWrites(StorageEngine storage, FollowedWrites followed) {
+    /// @param timeoutNanos of writes that bring no deadline
+    LocalWrites(
+            StorageEngine storage,
+            FollowedWrites followed,
+            ReplicaAdmission admission,
+            long timeoutNanos) {
         this.storage = storage;
         this.followed = followed;
+        this.admission = admission;
+        this.timeoutNanos = timeoutNanos;
     }
 
-    /// Writes a payload of this or of another node.
+    /// Admits a payload and applies it.
     ///
-    /// @param callback told in any case, perhaps within this call
-    void write(byte[] payload, WriteCallback callback) {
+    /// @param callback always called, perhaps within this call
+    void admit(byte[] payload, WriteOrigin origin, WriteCallback callback) {
+        admit(origin, payload.length, task -> apply(payload, task), callback);
+    }
+
+    /// Admits a batchlog entry and applies it.
+    ///
+    /// @param batch whose bytes nobody changes any more
+    /// @param observer wraps the callback that storage gets, and so sees the write end even after its timeout
+    /// @param callback always called, perhaps within this call
+    void admit(WriteBatch batch, UnaryOperator<WriteCallback> observer, WriteCallback callback) {
+        admit(
+                WriteOrigin.CLIENT,
+                bytes(batch),
+                task -> begin(batch, false, observer.apply(task)),
+                callback);
+    }
+
+    private void admit(
+            WriteOrigin origin, long bytes, Consumer<WriteCallback> work, WriteCallback callback) {
+        long deadline = admission.nanoTime() + timeoutNanos;
+        admission.write(new LocalWriteTask(admission, origin, deadline, bytes, work, callback));
+    }
+
+    static long bytes(WriteBatch batch) {
+        long bytes = 0;
+        for (int i = 0; i < batch.count(); i++) {
+            bytes += batch.length(i);
+        }
+        return bytes;
+    }
+
+    /// Applies the payload of a [ReplicaTask] that has been admitted.
+    ///
+    /// @param task always called, perhaps within this call
+    void apply(byte[] payload, WriteCallback task) {
         WriteBatch batch;
         try {
             batch = WritePayload.read(payload, false, this::table);
         } catch (RuntimeException e) {
-            callback.failed(e);
+            task.failed(e);
             return;
         }
         if (batch.count() == 0) {
-            callback.applied(); // it came too late
+            task.applied(); // it came too late
         } else {
-            begin(batch, WritePayload.isForced(payload), callback);
+            begin(batch, WritePayload.isForced(payload), task);
         }
-    }
-
-    /// @param batch whose bytes nobody changes any more
-    /// @param callback told in any case, perhaps within this call
-    void write(WriteBatch batch, WriteCallback callback) {
-        begin(batch, false, callback);
     }
 
     private void begin(WriteBatch batch, boolean isForced, WriteCallback callback) {
         if (storage.mayWrite()) {
             writeNow(batch, isForced, callback);
         } else {
-            storage.whenMayWrite(() -> writeNow(batch, isForced, callback));
+            enqueue(batch, isForced, callback);
         }
+    }
+
+    /// Applies a write when storage has caught up.
+    ///
+    /// @param batch whose bytes nobody changes any more
+    void enqueue(WriteBatch batch, boolean isForced, WriteCallback callback) {
+        admission.storageQueue().add(() -> writeNow(batch, isForced, callback), callback);
     }
 
     /// How long a record of the commit log can be.

@@ -131,11 +131,7 @@ final class LoggedBatches {
 
             @Override
             public void failed(Throwable failure) {
-                notKept(
-                        keeper,
-                        failure instanceof RuntimeException e
-                                ? e
-                                : new IllegalStateException(failure));
+                notKept(keeper, ReplicaFailedException.of(failure));
             }
         }
 

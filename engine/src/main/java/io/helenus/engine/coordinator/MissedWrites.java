@@ -22,8 +22,9 @@ public interface MissedWrites {
 
     /// Has all that was kept before survive a loss of power.
     ///
-    /// @return whether it does
-    default CompletionStage<Boolean> force() {
+    /// @param sinceNanos by the monotonic clock, before the caller's first hint was stored
+    /// @return false if an fsync has failed since then
+    default CompletionStage<Boolean> force(long sinceNanos) {
         return CompletableFuture.completedStage(true);
     }
 

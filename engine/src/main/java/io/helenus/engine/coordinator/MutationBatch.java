@@ -48,6 +48,17 @@ public final class MutationBatch {
         return true;
     }
 
+    /// The keyspaces of the mutations, each once. The list stays valid when the batch is reused.
+    List<KeyspaceReplicas> keyspaces() {
+        List<KeyspaceReplicas> keyspaces = new ArrayList<>(1);
+        for (ServedTable table : tables) {
+            if (!keyspaces.contains(table.replicas())) {
+                keyspaces.add(table.replicas());
+            }
+        }
+        return keyspaces;
+    }
+
     WriteBatch writes() {
         return writes;
     }

@@ -8,10 +8,12 @@ import io.helenus.engine.coordinator.paxos.Proposal;
 import io.helenus.engine.coordinator.paxos.Proposer;
 import io.helenus.engine.coordinator.paxos.Proposer.Step;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -123,7 +125,7 @@ public final class PaxosRequest {
             case BACK_OFF -> backOff();
             case APPLIED -> commit();
             case LEFT -> leave();
-            case UNKNOWN -> throw unknown();
+            case UNKNOWN -> throw unknown("");
         }
     }
 
@@ -149,7 +151,29 @@ public final class PaxosRequest {
         return round;
     }
 
+    /// No round starts after the timeout, and a commit ends a write timeout after it at the latest. The replicas were chosen
+    /// at the start, and a topology change waits only that long for requests that use them.
+    private void requireTime() {
+        if (nanosLeft() <= 0) {
+            throw failed(timeout());
+        }
+    }
+
+    /// A retry does not help against a full or broken disk, and would end in a timeout that hides the cause.
+    private void requireNoFailure(PaxosRound round) {
+        Map<ReplicaNode, RuntimeException> errors = round.blockingFailures();
+        if (!errors.isEmpty()) {
+            FailureAnswers failures = parts.calls().failures();
+            throw failed(
+                    change == null
+                            ? failures.readFailure(level, granted, required, errors)
+                            : failures.writeFailure(
+                                    level, WriteType.CAS, granted, required, errors));
+        }
+    }
+
     private void prepare() {
+        requireTime();
         SpreadRows reading =
                 change == null ? null : new SpreadRows(parts.calls(), change.rows(), level, steps);
         ReadRound reader = reading == null ? null : reading.unasked();
@@ -168,6 +192,7 @@ public final class PaxosRequest {
             PaxosRound round, @Nullable SpreadRows reading, @Nullable ReadRound reader) {
         granted = round.granted();
         round.end();
+        requireNoFailure(round);
         List<Promise> promises = round.answers();
         Step next = proposer.promised(promises);
         rows = null;
@@ -217,6 +242,7 @@ public final class PaxosRequest {
     }
 
     private void propose() {
+        requireTime();
         PaxosRound round = ask(encode(proposer.proposal()), true, required);
         steps.when(round::isOver, () -> awaitSlowVotes(round));
     }
@@ -242,7 +268,9 @@ public final class PaxosRequest {
             Ballot heardOf = vote.state().latest();
             latest = heardOf.isAfter(latest) ? heardOf : latest;
         }
-        take(proposer.voted(accepted, votes.size() - accepted, round.asked(), latest));
+        Step next = proposer.voted(accepted, votes.size() - accepted, round.asked(), latest);
+        requireNoFailure(round); // now that the proposer knows whether the outcome is in doubt
+        take(next);
     }
 
     /// Others go first, if there are some; who comes back at the same time meets them again.
@@ -259,7 +287,12 @@ public final class PaxosRequest {
     /// What the client is told of a failure before a decision, of a read as a rule: that nobody knows whether
     /// the write is applied, if it was proposed before.
     private CqlException failed(CqlException why) {
-        return proposer.isDoubtful() ? unknown() : why;
+        if (!proposer.isDoubtful()) {
+            return why;
+        }
+        boolean hasCause =
+                why.code() == ErrorCode.WRITE_FAILURE || why.code() == ErrorCode.READ_FAILURE;
+        return unknown(hasCause ? String.valueOf(why.getMessage()) : "");
     }
 
     /// Writes what somebody else has left half done. If it fails, that says nothing of the own change.
@@ -268,10 +301,19 @@ public final class PaxosRequest {
                 level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM,
                 failure -> {
                     if (failure != null) {
-                        throw failure instanceof CqlException.Request ? failed(timeout()) : failure;
+                        throw failure instanceof CqlException.Request e
+                                ? failed(notFinished(e))
+                                : failure;
                     }
                     take(proposer.committed());
                 });
+    }
+
+    private CqlException notFinished(CqlException.Request failure) {
+        if (failure.code() != ErrorCode.WRITE_FAILURE) {
+            return timeout();
+        }
+        return change == null ? parts.calls().failures().asReadFailure(failure, level) : failure;
     }
 
     /// Writes what was decided. If too few replicas have it in time it is decided all the same: so the failure is one of a
@@ -311,7 +353,7 @@ public final class PaxosRequest {
                             WriteType.CAS,
                             payload.toArray(),
                             table.graceSeconds(),
-                            parts.calls().timeouts().write().toNanos(),
+                            parts.calls().timeouts().write().toNanos() + Math.min(0, nanosLeft()),
                             written);
         } catch (CqlException.Unavailable e) { // a moment ago they were there, and it is decided
             FailureAnswers failures = parts.calls().failures();
@@ -351,7 +393,8 @@ public final class PaxosRequest {
                         level, Math.min(granted, required - 1), required, contentions);
     }
 
-    private CqlException unknown() {
-        return parts.calls().failures().unknown(level, Math.min(granted, required - 1), required);
+    private CqlException unknown(String cause) {
+        FailureAnswers failures = parts.calls().failures();
+        return failures.unknown(level, Math.min(granted, required - 1), required, cause);
     }
 }

@@ -11,7 +11,9 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,8 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
     private final List<Promise> answers = new ArrayList<>(); // guarded by this, as the rest
     private final List<@Nullable Endpoint> answered = new ArrayList<>(); // null for this node
     private final Queue<ReplicaNode> others = new ArrayDeque<>(); // not asked
+    private final List<ReplicaNode> participants = new ArrayList<>();
+    private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
     private int asked;
     private int open;
     private int granted;
@@ -71,6 +75,7 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
         synchronized (this) {
             for (int i = 0; i < replicas.writes(); i++) {
                 ReplicaNode node = replicas.write(i);
+                participants.add(node);
                 if (node.isSelf()) {
                     asksHere = true;
                 } else if (node.isUp() && level.counts(node)) {
@@ -89,7 +94,14 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
             calls.askOfBallot(node, payload, timeoutNanos, this);
         }
         if (asksHere) {
-            here.ask(question, this);
+            ReplicaAdmission admission = calls.admission();
+            admission.write(
+                    new LocalQueryTask(
+                            admission,
+                            endNanos,
+                            question.length,
+                            task -> here.ask(question, task),
+                            this));
         }
         if (!asksAll) {
             watch = calls.lateAnswers().watch(this, now, LATE_NANOS);
@@ -146,7 +158,7 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
         try {
             answer = PaxosQuestion.decodeAnswer(bytes);
         } catch (ReplicaFormatException e) {
-            failed(e);
+            silent(from, e);
             return;
         }
         if (isVote && !answer.isGranted()) {
@@ -167,19 +179,28 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
 
     @Override
     public void onFailure(Endpoint from, RequestFailure failure) {
-        silent();
+        silent(from, ReplicaFailedException.of(failure));
     }
 
     @Override
     public void failed(RuntimeException failure) {
-        silent();
+        silent(null, ReplicaFailedException.of(failure));
     }
 
     /// Who has failed may have said yes before.
-    private void silent() {
+    ///
+    /// @param from null for this node
+    /// @param failure null for a timeout
+    private void silent(@Nullable Endpoint from, @Nullable RuntimeException failure) {
         askOthers();
         boolean isNews;
         synchronized (this) {
+            for (ReplicaNode node : participants) {
+                if (failure != null
+                        && (from == null ? node.isSelf() : node.endpoint().equals(from))) {
+                    failures.put(node, failure);
+                }
+            }
             open--;
             isNews = isNews();
         }
@@ -223,6 +244,13 @@ final class PaxosRound implements ResponseHandler, RangeServer.Asker, LateAnswer
             }
         }
         return reader.hasEnough();
+    }
+
+    /// The errors of replicas, if too few others have responded; otherwise empty. To be asked when the round is over.
+    synchronized Map<ReplicaNode, RuntimeException> blockingFailures() {
+        return failures.isEmpty() || answers.size() >= required
+                ? Map.of()
+                : new LinkedHashMap<>(failures);
     }
 
     synchronized int granted() {

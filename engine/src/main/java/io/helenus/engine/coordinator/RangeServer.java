@@ -30,6 +30,11 @@ final class RangeServer {
         void answered(ByteWriter answer);
 
         void failed(RuntimeException failure);
+
+        /// Whether the deadline has passed, so that work that has not begun should be dropped.
+        default boolean isExpired() {
+            return false;
+        }
     }
 
     /// What an answer is made with, by one thread at a time.
@@ -82,6 +87,10 @@ final class RangeServer {
     }
 
     private void askWithDisk(RangeQuestion question, Asker asker) {
+        if (asker.isExpired()) {
+            asker.failed(RequestDroppedException.expired());
+            return;
+        }
         ByteWriter answer = new ByteWriter(256);
         try {
             boolean _ = answer(question, true, answer);

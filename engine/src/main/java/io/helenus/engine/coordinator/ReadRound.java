@@ -227,7 +227,7 @@ final class ReadRound implements LateAnswers.Question {
             open++;
         }
         if (node.isSelf()) {
-            calls.readHere(question, new Asked(index, nowNanos));
+            calls.readHere(question, begunNanos + timeoutNanos, new Asked(index, nowNanos));
         } else {
             long left = timeoutNanos - (nowNanos - begunNanos);
             calls.read(node, payload, left, new Asked(index, nowNanos));
@@ -253,7 +253,7 @@ final class ReadRound implements LateAnswers.Question {
 
         @Override
         public void failed(RuntimeException failure) {
-            fail(index, failure);
+            fail(index, ReplicaFailedException.of(failure));
         }
 
         private void noteTime() {

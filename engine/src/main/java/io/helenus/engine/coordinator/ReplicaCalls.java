@@ -21,8 +21,13 @@ final class ReplicaCalls {
     private static final int MICROS = 1_000_000;
     private static final int MICROS_PER_MILLI = 1_000;
 
+    /// An estimate of the heap that one range of a read takes.
+    private static final long RANGE_BYTES = 160;
+
     private final RangeServer ranges;
     private final LocalWrites writes;
+    private final ReplicaAdmission admission;
+    private final ClusterEpochs epochs;
     private final MissedWrites missed;
     private final RequestTimeouts timeouts;
     private final FailureAnswers failures;
@@ -35,6 +40,8 @@ final class ReplicaCalls {
     ReplicaCalls(
             RangeServer ranges,
             LocalWrites writes,
+            ReplicaAdmission admission,
+            ClusterEpochs epochs,
             MissedWrites missed,
             RequestTimeouts timeouts,
             FailureAnswers failures,
@@ -43,6 +50,8 @@ final class ReplicaCalls {
             RandomGenerator random) {
         this.ranges = ranges;
         this.writes = writes;
+        this.admission = admission;
+        this.epochs = epochs;
         this.missed = missed;
         this.timeouts = timeouts;
         this.failures = failures;
@@ -117,8 +126,29 @@ final class ReplicaCalls {
         return timeouts;
     }
 
+    ReplicaAdmission admission() {
+        return admission;
+    }
+
+    /// The metadata epoch of this node.
+    long epoch() {
+        return epochs.epoch();
+    }
+
+    /// Reads from the local replica, with the same timeout as from another one.
     void readHere(RangeQuestion question, RangeServer.Asker asker) {
-        ranges.ask(question, asker);
+        readHere(question, admission.nanoTime() + timeoutNanos(question), asker);
+    }
+
+    /// @param asker gets a timeout as a [RequestDroppedException]
+    void readHere(RangeQuestion question, long deadlineNanos, RangeServer.Asker asker) {
+        admission.read(
+                new LocalQueryTask(
+                        admission,
+                        deadlineNanos,
+                        RANGE_BYTES * question.ranges().size(),
+                        task -> ranges.ask(question, task),
+                        asker));
     }
 
     /// How long replicas may take to answer.
@@ -143,9 +173,16 @@ final class ReplicaCalls {
         return writes.recordBytesMax() / 4;
     }
 
+    LocalWrites localWrites() {
+        return writes;
+    }
+
+    /// Writes a repair to the local replica, with the same timeout as to another one.
+    ///
     /// @param payload see [WritePayload]
+    /// @param callback gets a timeout as a [RequestDroppedException]
     void writeHere(byte[] payload, WriteCallback callback) {
-        writes.write(payload, callback);
+        writes.admit(payload, WriteOrigin.REPAIR, callback);
     }
 
     void write(ReplicaNode to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
@@ -222,8 +259,10 @@ final class ReplicaCalls {
     }
 
     /// Has writes that were kept for replicas survive a loss of power.
-    CompletionStage<Boolean> forceKept() {
-        return missed.force();
+    ///
+    /// @param sinceNanos before the first of them was stored
+    CompletionStage<Boolean> forceKept(long sinceNanos) {
+        return missed.force(sinceNanos);
     }
 
     /// Keeps a write for a replica that did not take it.

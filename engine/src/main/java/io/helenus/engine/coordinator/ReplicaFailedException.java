@@ -7,12 +7,20 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaFailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    /// Null if the node has not said that it failed: it is taken for one that did not answer in time.
+    /// The same for the local replica.
+    static @Nullable RuntimeException of(Throwable failure) {
+        if (RequestDroppedException.isCauseOf(failure)) {
+            return null;
+        }
+        return failure instanceof RuntimeException e ? e : new IllegalStateException(failure);
+    }
+
+    /// Null if the node has not reported a failure, or only that it is overloaded: that counts as a timeout.
     static @Nullable ReplicaFailedException of(RequestFailure failure) {
         return switch (failure.reason()) {
-            case REMOTE, UNKNOWN_VERB, REMOTE_OVERLOADED, TOO_LARGE ->
-                    new ReplicaFailedException(failure);
-            case TIMEOUT, OVERLOADED, UNREACHABLE, CONNECTION_LOST, CLOSED -> null;
+            case REMOTE, UNKNOWN_VERB, TOO_LARGE -> new ReplicaFailedException(failure);
+            case TIMEOUT, OVERLOADED, REMOTE_OVERLOADED, UNREACHABLE, CONNECTION_LOST, CLOSED ->
+                    null;
         };
     }
 

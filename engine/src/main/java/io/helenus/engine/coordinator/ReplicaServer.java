@@ -4,7 +4,6 @@ import io.helenus.engine.coordinator.answer.AnswerDigest;
 import io.helenus.engine.coordinator.answer.ReplicaFormatException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.MessageHandler;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Verb;
 import io.helenus.engine.storage.StorageEngine;
@@ -17,8 +16,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 
-/// Does what other nodes ask this one for as a replica. Messages are handled where they arrive; what has to wait for
-/// a disk goes elsewhere.
+/// Serves the requests of other coordinators. A request is handled on the event loop where it arrives; if it has to wait,
+/// it is charged to a budget of [ReplicaAdmission] before the transport releases its bytes.
 final class ReplicaServer {
     /// Codes of failures, which the other node tells its client of.
     static final int FAILED = 256;
@@ -43,9 +42,11 @@ final class ReplicaServer {
                     Verb.PAXOS,
                     Verb.BATCH_LOG,
                     Verb.KEEP,
-                    Verb.TRUNCATE);
+                    Verb.TRUNCATE,
+                    Verb.TRACED);
 
     private final StorageEngine storage;
+    private final ReplicaAdmission admission;
     private final LocalWrites writes;
     private final RangeServer ranges;
     private final SpreadCounters counters;
@@ -57,6 +58,7 @@ final class ReplicaServer {
 
     ReplicaServer(
             StorageEngine storage,
+            ReplicaAdmission admission,
             LocalWrites writes,
             RangeServer ranges,
             SpreadCounters counters,
@@ -69,6 +71,7 @@ final class ReplicaServer {
         this.batchlog = batchlog;
         this.counters = counters;
         this.storage = storage;
+        this.admission = admission;
         this.writes = writes;
         this.ranges = ranges;
         this.missed = missed;
@@ -78,55 +81,96 @@ final class ReplicaServer {
 
     void register(Messenger messenger) {
         for (Verb verb : SERVED) {
-            register(
-                    messenger,
-                    verb,
-                    (from, message) ->
-                            serve(
-                                    verb,
-                                    new ReplicaRequest(
-                                            messenger,
-                                            storage,
-                                            from,
-                                            message,
-                                            message.payload(),
-                                            null)));
+            messenger.register(verb, (from, message) -> receive(messenger, from, message));
         }
-        register(messenger, Verb.TRACED, (from, message) -> trace(messenger, from, message));
     }
 
-    /// Who asks may know a table that this node has not heard of yet.
-    private void register(Messenger messenger, Verb verb, MessageHandler handler) {
-        messenger.register(
-                verb,
-                (from, message) -> {
-                    if (message.epoch() < epochs.oldestServed()) {
-                        messenger.fail(
-                                from,
-                                message,
-                                BEHIND,
-                                "%s knows the cluster up to epoch %d, and rows were moved since"
-                                        .formatted(from, message.epoch()));
-                    } else if (message.epoch() <= epochs.epoch()) {
-                        handler.onMessage(from, message);
-                    } else {
-                        epochs.whenAt(message.epoch(), () -> handler.onMessage(from, message));
-                    }
-                });
+    private void receive(Messenger messenger, Endpoint from, Message message) {
+        if (message.epoch() < epochs.oldestServed()) {
+            messenger.fail(
+                    from,
+                    message,
+                    BEHIND,
+                    "%s knows the cluster up to epoch %d, and rows were moved since"
+                            .formatted(from, message.epoch()));
+        } else if (message.epoch() > epochs.epoch()) {
+            admission
+                    .epochQueue()
+                    .add(
+                            message.epoch(),
+                            message.deadlineNanos(),
+                            message.payloadBytes(),
+                            new Early(messenger, from, message));
+        } else if (message.verb() == Verb.TRACED) {
+            trace(messenger, from, message);
+        } else {
+            admit(
+                    new ReplicaRequest(
+                            this,
+                            messenger,
+                            from,
+                            message,
+                            message.verb(),
+                            message.payload(),
+                            null));
+        }
     }
 
-    private void serve(Verb verb, ReplicaRequest request) {
-        switch (verb) {
+    /// A request from a later epoch.
+    private final class Early implements EpochWaitQueue.Request {
+        private final Messenger messenger;
+        private final Endpoint from;
+        private final Message message;
+
+        Early(Messenger messenger, Endpoint from, Message message) {
+            this.messenger = messenger;
+            this.from = from;
+            this.message = message;
+        }
+
+        @Override
+        public void resume() {
+            receive(messenger, from, message);
+        }
+
+        @Override
+        public void rejected() {
+            messenger.reject(from, message);
+        }
+
+        @Override
+        public void timedOut() {
+            messenger.onExpired(message.verb());
+        }
+    }
+
+    private void admit(ReplicaRequest request) {
+        if (request.verb() == Verb.READ || request.verb() == Verb.READ_DIGEST) {
+            admission.read(request);
+        } else {
+            admission.write(request);
+        }
+    }
+
+    /// Starts a request that has been admitted.
+    void serve(ReplicaRequest request) {
+        switch (request.verb()) {
             case READ -> read(request);
             case READ_DIGEST -> digest(request);
-            case WRITE -> writes.write(request.bytes(), request);
+            case WRITE -> writes.apply(request.bytes(), request);
             case COUNTER -> add(request);
             case PAXOS -> paxos.ask(request.bytes(), request);
             case BATCH_LOG -> batchlog.take(request.bytes(), request);
             case KEEP -> keep(request);
             case TRUNCATE -> truncate(request);
-            default -> request.failed(new ReplicaFormatException(verb + " cannot be traced"));
+            default ->
+                    request.failed(
+                            new ReplicaFormatException(request.verb() + " cannot be traced"));
         }
+    }
+
+    ReplicaAdmission admission() {
+        return admission;
     }
 
     /// Serves what a [TracedCall] asks for, and tells what was done.
@@ -139,8 +183,8 @@ final class ReplicaServer {
                         : Verb.of(Short.toUnsignedInt(payload.getShort()));
         trace.add("%s received from /%s".formatted(verb, from));
         ReplicaRequest request =
-                new ReplicaRequest(messenger, storage, from, message, payload.slice(), trace);
-        trace.run(() -> serve(verb, request));
+                new ReplicaRequest(this, messenger, from, message, verb, payload.slice(), trace);
+        trace.run(() -> admit(request));
     }
 
     /// Stands in for a replica.
@@ -207,6 +251,11 @@ final class ReplicaServer {
         public void failed(RuntimeException failure) {
             asker.failed(failure);
         }
+
+        @Override
+        public boolean isExpired() {
+            return asker.isExpired();
+        }
     }
 
     private void add(ReplicaRequest request) {
@@ -223,7 +272,7 @@ final class ReplicaServer {
                             protected void notWritten(CqlException failure) {
                                 request.failed(failure);
                             }
-                        });
+                        }.expiresWhen(request::isExpired));
     }
 
     private void truncate(ReplicaRequest request) {

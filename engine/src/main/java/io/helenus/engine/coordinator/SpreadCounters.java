@@ -1,11 +1,13 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.RequestFailure;
 import io.helenus.engine.messaging.ResponseHandler;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -47,26 +49,24 @@ final class SpreadCounters {
             bySet.computeIfAbsent(WriteGroup.replicas(table, mutation), _ -> new MutationBatch())
                     .add(table, mutation);
         }
-        // nothing is added if one of them cannot be
-        bySet.forEach((set, part) ->
-                part.table(0).replicas().requireAliveForWrite(set, end.consistency()));
+        // UNAVAILABLE promises that nothing was applied, so check every part before starting any.
+        Map<ReplicaSet, ReplicaNode> leaders = new LinkedHashMap<>();
+        bySet.forEach((set, part) -> {
+            int _ = part.table(0).replicas().requireAliveForWrite(set, end.consistency());
+            if (!set.hasSelf()) {
+                leaders.put(set, leader(set, end.consistency()));
+            }
+        });
         SpreadWrites.Together together = new SpreadWrites.Together(bySet.size(), end);
         bySet.forEach((set, part) -> {
-            if (set.hasSelf()) {
-                addHere(part, new PartEnd(end, together));
+            ReplicaNode leader = leaders.get(set);
+            if (leader == null) {
+                new LocalPart(part, end, together, bySet.size() > 1).admit();
             } else {
-                pass(leader(set, end.consistency()), part, end, together);
+                pass(leader, part, end, together);
             }
         });
         return together.isDone();
-    }
-
-    private void addHere(MutationBatch part, WriteEnd end) {
-        List<ServedTable> served = new ArrayList<>();
-        for (int i = 0; i < part.count(); i++) {
-            served.add(part.table(i));
-        }
-        add(served, part.writes(), end.with(calls.failures()));
     }
 
     /// @param end told in any case
@@ -102,23 +102,86 @@ final class SpreadCounters {
         }
     }
 
-    /// The end of what goes to the same replicas.
-    private static final class PartEnd extends WriteEnd {
+    /// The increments for one set of replicas that this node leads.
+    private final class LocalPart extends WriteEnd {
+        private final MutationBatch part;
         private final SpreadWrites.Together together;
+        private final boolean hasOtherParts;
+        private final int required;
+        private final LocalWriteTask task;
 
-        PartEnd(WriteEnd whole, SpreadWrites.Together together) {
+        LocalPart(
+                MutationBatch part,
+                WriteEnd whole,
+                SpreadWrites.Together together,
+                boolean hasOtherParts) {
             super(whole.consistency(), whole.type());
+            this.part = part;
             this.together = together;
+            this.hasOtherParts = hasOtherParts;
+            required = part.table(0).replicas().required(whole.consistency());
+            ReplicaAdmission admission = calls.admission();
+            // A tick later than the round, whose timeout says how many replicas have responded.
+            long timeoutNanos =
+                    calls.timeouts().counterWrite().toNanos() + ReplicaBudget.TICK_NANOS;
+            task =
+                    new LocalWriteTask(
+                            admission,
+                            WriteOrigin.COUNTER,
+                            admission.nanoTime() + timeoutNanos,
+                            LocalWrites.bytes(part.writes()),
+                            _ -> start(),
+                            new Result());
+        }
+
+        void admit() {
+            calls.admission().write(task);
+        }
+
+        private void start() {
+            List<ServedTable> served = new ArrayList<>();
+            for (int i = 0; i < part.count(); i++) {
+                served.add(part.table(i));
+            }
+            add(served, part.writes(), expiresWhen(task::isExpired).with(calls.failures()));
         }
 
         @Override
         protected void written() {
-            together.written();
+            task.applied();
         }
 
         @Override
         protected void notWritten(CqlException failure) {
-            together.failed(failure);
+            task.failed(failure);
+        }
+
+        /// A replica can go down while this part waits for its partition lock. The other parts may be applied by then, and
+        /// a driver that retried the batch would count them twice.
+        private CqlException error(Throwable failure) {
+            FailureAnswers answers = calls.failures();
+            if (!(failure instanceof CqlException known)
+                    || hasOtherParts && known.code() == ErrorCode.UNAVAILABLE) {
+                return answers.writeTimeout(consistency(), type(), 0, required);
+            }
+            boolean mayBeApplied =
+                    known.code() == ErrorCode.WRITE_TIMEOUT
+                            || known.code() == ErrorCode.WRITE_FAILURE;
+            return hasOtherParts && !mayBeApplied
+                    ? answers.ofWrite(known, consistency(), type())
+                    : known;
+        }
+
+        private final class Result implements WriteCallback {
+            @Override
+            public void applied() {
+                together.written();
+            }
+
+            @Override
+            public void failed(Throwable failure) {
+                together.failed(error(failure));
+            }
         }
     }
 

@@ -61,6 +61,11 @@ final class WritePayload {
         return payload.hasRemaining() && (payload.get(payload.position()) & FORCED) != 0;
     }
 
+    /// Whether it is a replayed hint.
+    static boolean isLate(ByteBuffer payload) {
+        return payload.hasRemaining() && (payload.get(payload.position()) & LATE) != 0;
+    }
+
     /// Takes the mutations of a payload, one after the other.
     @FunctionalInterface
     interface Taker {

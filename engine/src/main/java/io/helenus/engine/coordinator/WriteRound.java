@@ -4,6 +4,8 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.RequestFailure;
 import io.helenus.engine.messaging.ResponseHandler;
+import io.helenus.engine.storage.StorageFullException;
+import io.helenus.engine.storage.WritesRefusedException;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
@@ -14,9 +16,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One write to all replicas of a key. Ends when as many have taken it as the consistency level wants, or when that
-/// cannot be any more; the others are still waited for, and what one of them did not take is kept for it. Begun by
-/// one thread; answers come on any.
+/// Sends one write to all replicas of a key. Succeeds when the consistency level is met, and fails when it cannot be met
+/// any more. The remaining replicas are still awaited, and a hint is stored for each that misses the write, including the
+/// local one. Started by one thread; responses arrive on any.
+///
+/// The deadline counts from the constructor, where the replicas are chosen, and holds for the local replica too. No
+/// acknowledgement counts after it: a topology change waits that long before it streams.
+///
+/// An overloaded replica rejects the write. While the client still waits, the write is sent again after a delay. The
+/// client's request stays in flight meanwhile, which is what slows the client down.
 final class WriteRound implements ResponseHandler {
     /// Hears how it ended: once, on any thread, perhaps within [WriteRound#begin].
     interface Listener {
@@ -27,9 +35,12 @@ final class WriteRound implements ResponseHandler {
         /// After that, though perhaps before the thread that tells it has done so: every replica has taken it, or it is
         /// kept for those that have not as far as it can be.
         ///
-        /// @param isEnough whether as many have taken it as the level wants
+        /// @param isEnough whether the level is met, and no hint that was waited for is lost to a disk error
         default void settled(boolean isEnough) {}
     }
+
+    private static final long RESEND_NANOS_MIN = 10_000_000;
+    private static final long RESEND_NANOS_MAX = 200_000_000;
 
     private final ReplicaCalls calls;
     private final ReplicaSet replicas;
@@ -37,7 +48,9 @@ final class WriteRound implements ResponseHandler {
     private final WriteType type;
     private final byte[] payload;
     private final int graceSeconds;
-    private final long timeoutNanos;
+    private final long begunNanos;
+    private final long deadlineNanos;
+    private final long epoch;
     private final StandIns standIns;
     private final int required;
     private final Listener listener;
@@ -49,6 +62,8 @@ final class WriteRound implements ResponseHandler {
     private int openCounted; // of these, those that the level counts
     private boolean isOver;
     private boolean isWritten;
+    private boolean isHintLost;
+    private WriteOrigin origin = WriteOrigin.CLIENT; // set before it begins
 
     /// @param payload see [WritePayload]
     /// @param graceSeconds of its tables, the shortest
@@ -69,7 +84,9 @@ final class WriteRound implements ResponseHandler {
         this.type = type;
         this.payload = payload;
         this.graceSeconds = graceSeconds;
-        this.timeoutNanos = timeoutNanos;
+        begunNanos = calls.admission().nanoTime();
+        deadlineNanos = begunNanos + timeoutNanos;
+        epoch = calls.epoch();
         this.listener = listener;
         begunMillis = calls.nowMillis();
         standIns = mayBeKeptElsewhere(type) ? StandIns.of(replicas) : StandIns.NONE;
@@ -88,6 +105,12 @@ final class WriteRound implements ResponseHandler {
                 || type == WriteType.BATCH;
     }
 
+    /// Begins it as the replay of a hint or a batchlog entry.
+    void replay() {
+        origin = WriteOrigin.HINT;
+        begin();
+    }
+
     /// Sends it. Others first: they need longer. But a count goes on from what this node has of it, so that has to be
     /// here, and to stay, before anybody else sees it.
     void begin() {
@@ -100,13 +123,22 @@ final class WriteRound implements ResponseHandler {
         }
         ReplicaNode self = self();
         if (self == null) {
-            writeToOthers();
+            writeToOthers(nanosLeft());
         } else if (type == WriteType.COUNTER) {
-            calls.writeHere(payload, new HereFirst(self));
+            calls.admission().write(new HereFirst(self));
         } else {
-            writeToOthers();
-            calls.writeHere(payload, new Here(self));
+            long left = nanosLeft();
+            writeToOthers(left);
+            if (left > 0) {
+                calls.admission().write(new Here(self));
+            } else {
+                missed(self, null);
+            }
         }
+    }
+
+    private long nanosLeft() {
+        return deadlineNanos - calls.admission().nanoTime();
     }
 
     private @Nullable ReplicaNode self() {
@@ -118,7 +150,7 @@ final class WriteRound implements ResponseHandler {
         return null;
     }
 
-    private void writeToOthers() {
+    private void writeToOthers(long timeoutNanos) {
         ByteBuffer bytes = ByteBuffer.wrap(payload);
         Map<String, List<Endpoint>> faraway = null;
         for (int i = 0; i < replicas.writes(); i++) {
@@ -127,7 +159,9 @@ final class WriteRound implements ResponseHandler {
                 continue;
             }
             ReplicaNode standIn = standIns.of(node);
-            if (standIn != null) {
+            if (timeoutNanos <= 0) {
+                missed(node, null);
+            } else if (standIn != null) {
                 calls.keepAt(
                         standIn,
                         node,
@@ -170,46 +204,122 @@ final class WriteRound implements ResponseHandler {
         }
     }
 
-    private class Here implements WriteCallback {
-        private final ReplicaNode self;
+    /// The write to the local replica.
+    private class Here extends ReplicaTask implements WriteCallback {
+        final ReplicaNode self;
 
         Here(ReplicaNode self) {
+            super(WriteRound.this.deadlineNanos);
             this.self = self;
         }
 
         @Override
+        void start() {
+            calls.localWrites().apply(payload, this);
+        }
+
+        @Override
+        long payloadBytes() {
+            return payload.length;
+        }
+
+        @Override
+        WriteOrigin origin() {
+            return origin;
+        }
+
+        @Override
+        void rejected() {
+            resendLater(() -> calls.admission().write(new Here(self)), this::timedOut);
+        }
+
+        @Override
+        void timedOut() {
+            missed(self, null);
+        }
+
+        @Override
         public void applied() {
-            taken(self);
+            if (finish()) {
+                taken(self);
+            }
         }
 
         @Override
         public void failed(Throwable failure) {
-            missed(
-                    self,
-                    failure instanceof RuntimeException e ? e : new IllegalStateException(failure));
+            calls.admission().noteFailure(failure);
+            if (finish()) {
+                missed(self, ReplicaFailedException.of(failure));
+            }
         }
     }
 
-    /// Others get it after that, or not at all.
+    /// The leader's write of a counter shard. The other replicas get the shard after that, or not at all.
     private final class HereFirst extends Here {
         HereFirst(ReplicaNode self) {
             super(self);
         }
 
         @Override
+        void rejected() {
+            resendLater(() -> calls.admission().write(new HereFirst(self)), () -> abort(null));
+        }
+
+        @Override
+        void timedOut() {
+            // Ending the round would release the partition lock while the shard may still be
+            // applied. The increment has a deadline of its own, which answers the client.
+        }
+
+        @Override
         public void applied() {
-            writeToOthers();
-            super.applied();
+            boolean isInTime = finish();
+            writeToOthers(nanosLeft());
+            if (isInTime) {
+                taken(self);
+            } else {
+                missed(self, null);
+            }
         }
 
         @Override
         public void failed(Throwable failure) {
+            calls.admission().noteFailure(failure);
+            boolean _ = finish();
+            abort(ReplicaFailedException.of(failure));
+        }
+
+        private void abort(@Nullable RuntimeException failure) {
             synchronized (WriteRound.this) {
                 open = 1;
                 openCounted = 1;
             }
-            super.failed(failure);
+            missed(self, failure);
         }
+    }
+
+    /// Retries after a rejection, with a delay that grows with the time waited. Gives up once the client has its response,
+    /// because no budget covers the payload then, and at a new epoch, which would vouch for replicas chosen before it.
+    private void resendLater(Runnable resend, Runnable giveUp) {
+        long now = calls.admission().nanoTime();
+        long delay = Math.clamp(now - begunNanos, RESEND_NANOS_MIN, RESEND_NANOS_MAX);
+        if (isOver() || now + delay - deadlineNanos >= 0) {
+            giveUp.run();
+            return;
+        }
+        calls.admission()
+                .timer()
+                .after(
+                        delay,
+                        () -> {
+                            boolean isWanted =
+                                    !isOver() && nanosLeft() > 0 && calls.epoch() == epoch;
+                            (isWanted ? resend : giveUp).run();
+                        });
+    }
+
+    private synchronized boolean isOver() {
+        return isOver;
     }
 
     @Override
@@ -219,7 +329,14 @@ final class WriteRound implements ResponseHandler {
 
     @Override
     public void onFailure(Endpoint from, RequestFailure failure) {
-        missed(node(from), ReplicaFailedException.of(failure));
+        ReplicaNode node = node(from);
+        if (failure.reason() == RequestFailure.Reason.REMOTE_OVERLOADED) {
+            resendLater(
+                    () -> calls.write(node, ByteBuffer.wrap(payload), nanosLeft(), this),
+                    () -> missed(node, null));
+        } else {
+            missed(node, ReplicaFailedException.of(failure));
+        }
     }
 
     private ReplicaNode node(Endpoint endpoint) {
@@ -263,7 +380,7 @@ final class WriteRound implements ResponseHandler {
     }
 
     private synchronized boolean isWritten() {
-        return isWritten;
+        return isWritten && !isHintLost;
     }
 
     /// Guarded by the caller.
@@ -275,7 +392,7 @@ final class WriteRound implements ResponseHandler {
     private void missed(ReplicaNode node, @Nullable RuntimeException failure) {
         boolean mayCount = level == ConsistencyLevel.ANY;
         boolean isBeingKept =
-                !node.isSelf()
+                needsHint(node, failure)
                         && calls.keep(
                                 node,
                                 payload,
@@ -296,6 +413,19 @@ final class WriteRound implements ResponseHandler {
         end(false, isLast);
     }
 
+    /// The local replica gets a hint if it was only slow or short of space. A counter shard that the leader lacks must not
+    /// appear later: the next increment counts on from the shard before it.
+    private boolean needsHint(ReplicaNode node, @Nullable RuntimeException failure) {
+        if (!node.isSelf()) {
+            return true;
+        }
+        boolean isTransient =
+                failure == null
+                        || failure instanceof StorageFullException
+                        || failure instanceof WritesRefusedException;
+        return isTransient && type != WriteType.COUNTER;
+    }
+
     /// At ANY, what is kept for a replica counts as if that had it.
     private void kept(boolean isKept) {
         boolean isDone;
@@ -303,6 +433,7 @@ final class WriteRound implements ResponseHandler {
         synchronized (this) {
             isLast = --open == 0;
             openCounted--;
+            isHintLost |= !isKept;
             isDone = !isOver && isKept;
             isOver |= isDone;
             isWritten |= isDone;

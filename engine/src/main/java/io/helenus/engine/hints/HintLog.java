@@ -33,6 +33,8 @@ final class HintLog {
     private long uncheckedBytes;
     private boolean isResting;
     private long restUntilNanos;
+    private boolean hasSyncFailed;
+    private long syncFailedNanos; // of the last failure
 
     /// @param limiter for what goes wrong with the disk, of all hosts
     HintLog(UUID host, HintsOptions options, HintsEnvironment environment, LogLimiter limiter) {
@@ -88,7 +90,9 @@ final class HintLog {
                 written = appendSome(hints, written, scratch);
             }
         } catch (IOException e) {
-            abandon(e);
+            complain("write to", e);
+            finishFile(); // the hints before these still have to be synced
+            rest();
             for (QueuedHint hint : hints.subList(written, hints.size())) {
                 hint.written(false);
             }
@@ -193,48 +197,55 @@ final class HintLog {
             try (open) {
                 open.force();
             } catch (IOException e) {
-                complain("force", e);
+                syncFailed(e);
             }
         }
     }
 
-    /// Makes what was written durable.
-    ///
-    /// @return false if that fails
-    boolean force() {
+    /// Syncs what was written. See [#hasSyncFailed] for the result.
+    void force() {
         HintWriter open = writer;
-        if (open != null) {
-            try {
-                open.force();
-            } catch (IOException e) {
-                abandon(e);
-                return false;
-            }
+        if (open == null) {
+            return;
         }
-        return true;
-    }
-
-    private void abandon(IOException why) {
-        complain("write", why);
-        HintWriter open = writer;
-        writer = null;
-        if (open != null) {
+        try {
+            open.force();
+        } catch (IOException e) {
+            syncFailed(e);
+            writer = null;
+            rest();
             try {
                 open.close();
-            } catch (IOException e) {
-                LOG.debug("A file of hints does not close", e);
+            } catch (IOException closing) {
+                LOG.debug("Failed to close a hint file", closing);
             }
         }
+    }
+
+    /// Whether an fsync has failed at or after a time of the monotonic clock.
+    boolean hasSyncFailed(long sinceNanos) {
+        return hasSyncFailed && syncFailedNanos - sinceNanos >= 0;
+    }
+
+    private void syncFailed(IOException why) {
+        hasSyncFailed = true;
+        syncFailedNanos = environment.nanoTime().getAsLong();
+        complain("fsync", why);
+    }
+
+    private void rest() {
         isResting = true;
         restUntilNanos = environment.nanoTime().getAsLong() + REST_NANOS;
     }
 
-    private void complain(String what, IOException why) {
-        if (limiter.permits(what)) {
+    private void complain(String operation, IOException why) {
+        if (limiter.permits(operation)) {
             LOG.error(
-                    "Hints are lost, as {} cannot be written to: {}",
+                    "Hints are lost: failed to {} a hint file in {}: {}. Repair host {} when the disk works again",
+                    operation,
                     options.directory(),
-                    why.toString());
+                    why.toString(),
+                    host);
         }
     }
 

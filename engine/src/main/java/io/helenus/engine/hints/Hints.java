@@ -219,13 +219,22 @@ public final class Hints {
 
     /// Has all that was kept before survive a loss of power.
     ///
-    /// @return whether it does
-    public CompletionStage<Boolean> forceAll() {
+    /// A failed fsync is not repeated: the kernel may have dropped the pages, and a second one would succeed without them.
+    /// So an earlier failure counts too, whether it hit the periodic fsync, a file that was closed, or another caller.
+    ///
+    /// @param sinceNanos by the monotonic clock, before the caller's first hint was stored
+    /// @return false if an fsync has failed since then
+    public CompletionStage<Boolean> forceAll(long sinceNanos) {
         AtomicBoolean areForced = new AtomicBoolean();
         return own(
                         () -> {
                             writeAll();
-                            areForced.set(!isUnforced || force());
+                            if (isUnforced) {
+                                force();
+                            }
+                            areForced.set(
+                                    hosts.values().stream()
+                                            .noneMatch(host -> host.log.hasSyncFailed(sinceNanos)));
                         })
                 .thenApply(_ -> areForced.get());
     }
@@ -429,14 +438,10 @@ public final class Hints {
         }
     }
 
-    private boolean force() {
+    private void force() {
         isForceDue = false;
-        boolean areForced = true;
-        for (HostHints host : hosts.values()) {
-            areForced &= host.log.force();
-        }
         isUnforced = false;
-        return areForced;
+        hosts.values().forEach(host -> host.log.force());
     }
 
     /// Delivers after so long, and not when it was planned before.

@@ -290,6 +290,13 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         failWith(to, request, code, text);
     }
 
+    /// Refuses a request because this node is overloaded, and counts it as dropped. The sender sees
+    /// [RequestFailure.Reason#REMOTE_OVERLOADED].
+    public void reject(Endpoint to, Message request) {
+        counters.dropped(request.verb());
+        refuse(to, request, RemoteFailure.OVERLOADED, "the replica is overloaded");
+    }
+
     private void failWith(Endpoint to, Message request, int code, String text) {
         answer(to, request, Message.Kind.FAILURE, new RemoteFailure(code, text).encode());
     }

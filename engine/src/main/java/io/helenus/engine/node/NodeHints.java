@@ -48,6 +48,7 @@ final class NodeHints implements GossipListener, MissedWrites, AutoCloseable {
     private final Set<Endpoint> upEndpoints = new HashSet<>(); // guarded by this
     private final Map<UUID, Endpoint> endpoints = new HashMap<>(); // guarded by this
     private final Set<UUID> upHosts = new HashSet<>(); // guarded by this
+    private boolean isSelfUp; // guarded by this
 
     private NodeHints(
             ThreadPoolExecutor owner,
@@ -125,8 +126,8 @@ final class NodeHints implements GossipListener, MissedWrites, AutoCloseable {
     }
 
     @Override
-    public CompletionStage<Boolean> force() {
-        return hints.forceAll();
+    public CompletionStage<Boolean> force(long sinceNanos) {
+        return hints.forceAll(sinceNanos);
     }
 
     /// Of `system_views.pending_hints`.
@@ -151,7 +152,7 @@ final class NodeHints implements GossipListener, MissedWrites, AutoCloseable {
                 node.endpoint().port(),
                 node.location().dataCenter(),
                 node.location().rack(),
-                upHosts.contains(node.hostId()));
+                node.hostId().equals(cluster.hostId()) || upHosts.contains(node.hostId()));
     }
 
     private synchronized void changed(ClusterState state) {
@@ -161,6 +162,9 @@ final class NodeHints implements GossipListener, MissedWrites, AutoCloseable {
             if (!node.hostId().equals(cluster.hostId())) {
                 endpoints.put(node.hostId(), node.endpoint());
                 look(node.hostId(), node.endpoint());
+            } else if (!isSelfUp) { // writes that the local replica drops become hints, too
+                isSelfUp = true;
+                hints.isUp(node.hostId(), true);
             }
         }
         if (hints.pending().stream().anyMatch(kept -> state.node(kept.host()) == null)) {

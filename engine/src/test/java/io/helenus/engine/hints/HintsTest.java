@@ -44,6 +44,60 @@ class HintsTest {
     }
 
     @Test
+    void aFailedPeriodicFsyncIsReportedToEveryoneWhoseHintItCovered() {
+        long before = world.nowNanos();
+        world.store(ADA, "one");
+        world.pass(1, TimeUnit.SECONDS);
+        world.disk.failOnceAfter(0);
+        world.pass(20, TimeUnit.SECONDS);
+        assertThat(world.disk.heal()).isTrue();
+
+        assertThat(forceAll(before)).isFalse();
+        assertThat(forceAll(before)).as("for a second caller").isFalse();
+
+        long after = world.nowNanos();
+        world.store(ADA, "two");
+        assertThat(forceAll(after)).as("for a later hint").isTrue();
+    }
+
+    @Test
+    void aFailedFsyncOfAFileThatIsClosedForReplayIsReported() {
+        long before = world.nowNanos();
+        world.manners.put(ADA, HintWorld.Manner.BUSY);
+        world.store(ADA, "one");
+        world.pass(1, TimeUnit.SECONDS);
+        world.disk.failOnceAfter(0);
+        world.setUp(ADA, true);
+        world.pass(2, TimeUnit.SECONDS);
+        assertThat(world.disk.heal()).isTrue();
+
+        assertThat(forceAll(before)).isFalse();
+    }
+
+    @Test
+    void hintsBeforeAFailedWriteAreStillSynced() throws IOException {
+        long before = world.nowNanos();
+        world.store(ADA, "one");
+        world.pass(1, TimeUnit.SECONDS);
+        world.disk.failOnceAfter(0);
+        world.store(ADA, "lost");
+        assertThat(forceAll(before)).isTrue();
+
+        world.disk.crashToForced();
+        world.restart();
+        world.setUp(ADA, true);
+        world.pass(1, TimeUnit.MINUTES);
+        assertThat(world.takenBy(ADA)).contains("one");
+    }
+
+    private boolean forceAll(long sinceNanos) {
+        List<Boolean> results = new ArrayList<>();
+        var _ = world.hints.forceAll(sinceNanos).thenAccept(results::add);
+        world.pass(1, TimeUnit.MILLISECONDS);
+        return results.getFirst();
+    }
+
+    @Test
     void hintsSurviveTheEndOfTheProcess() throws IOException {
         world.store(ADA, "one");
         world.pass(1, TimeUnit.MILLISECONDS);

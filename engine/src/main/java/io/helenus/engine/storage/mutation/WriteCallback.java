@@ -9,4 +9,9 @@ public interface WriteCallback {
 
     /// It is unknown whether the write survives a restart; readers do not see it now.
     void failed(Throwable failure);
+
+    /// Whether the write's deadline has passed. A queue that holds the write should then fail it rather than start it.
+    default boolean isExpired() {
+        return false;
+    }
 }

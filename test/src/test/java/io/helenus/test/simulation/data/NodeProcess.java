@@ -42,6 +42,8 @@ import io.helenus.test.simulation.Simulation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -70,6 +72,8 @@ final class NodeProcess {
     private final SimulatedTransport transport;
     private final VirtualThreads threads;
     private final NodeStorage storage;
+    private final List<Runnable> stalled = new ArrayList<>();
+    private boolean isDiskStalled;
     private long pausedUntil;
     private boolean isClosed; // to clients
     private @Nullable ClientPort clients;
@@ -149,6 +153,25 @@ final class NodeProcess {
         pausedUntil = Math.max(pausedUntil, simulation.nowNanos() + nanos);
     }
 
+    /// Stalls the disk: the commit log neither syncs nor prepares segments, and replica reads that miss the cache wait.
+    void stallDisk() {
+        isDiskStalled = true;
+    }
+
+    void resumeDisk() {
+        isDiskStalled = false;
+        stalled.forEach(task -> later(0, () -> onDisk(task)));
+        stalled.clear();
+    }
+
+    private void onDisk(Runnable task) {
+        if (isDiskStalled) {
+            stalled.add(task);
+        } else {
+            task.run();
+        }
+    }
+
     /// Its clients notice.
     void ended() {
         if (clients != null) {
@@ -174,7 +197,7 @@ final class NodeProcess {
             long due = nanos == LogAgent.UNTIL_WOKEN ? nanos : simulation.nowNanos() + nanos;
             if (due < dueNanos) {
                 dueNanos = due;
-                later(nanos, () -> work(due));
+                later(nanos, () -> onDisk(() -> work(due)));
             }
         }
 
@@ -202,6 +225,7 @@ final class NodeProcess {
                                 random),
                         new HintMembers(node));
         handoff.rules().setEnabled(cluster.keepsHints());
+        handoff.isUp(node.hostId(), true);
         hints = handoff;
         ClusterReplicas placed = new ClusterReplicas(node.hostId(), node.location(), () -> null);
         replicas = placed;
@@ -224,7 +248,7 @@ final class NodeProcess {
                                 keeping(handoff),
                                 cluster.timeouts(),
                                 threads,
-                                inOrder()));
+                                task -> later(0, () -> onDisk(task))));
         QueryProcessor queries = queries(catalog, coordinator);
         IssuedTimestamps timestamps = IssuedTimestamps.open(node.disk.metadata(METADATA));
         queries.startTimestampsAfter(timestamps.latest());
@@ -286,8 +310,8 @@ final class NodeProcess {
             }
 
             @Override
-            public CompletionStage<Boolean> force() {
-                return handoff.forceAll();
+            public CompletionStage<Boolean> force(long sinceNanos) {
+                return handoff.forceAll(sinceNanos);
             }
         };
     }

@@ -103,8 +103,8 @@ record PlantedMistake(
                 new PlantedMistake(
                         "what a replica does not take is not kept for it",
                         "coordinator/WriteRound.java",
-                        "!node.isSelf()\n                        && calls.keep(",
-                        "!node.isSelf() && failure != null\n                        && calls.keep("));
+                        "needsHint(node, failure)\n                        && calls.keep(",
+                        "needsHint(node, failure) && failure != null\n                        && calls.keep("));
     }
 
     private static List<PlantedMistake> ofWhatIsKept() {
