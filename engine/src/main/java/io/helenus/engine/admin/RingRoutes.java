@@ -1,6 +1,7 @@
 package io.helenus.engine.admin;
 
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.Release;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
@@ -11,6 +12,7 @@ import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.Ring;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -131,6 +133,8 @@ final class RingRoutes {
                 .put("unreachable", count(view, seen -> !seen.up()))
                 .put("datacenters", dataCenters(view))
                 .put("database_versions", releases(view))
+                .put("feature_level", view.state().featureLevel())
+                .put("helenus_releases", helenusReleases(view))
                 .put("keyspaces", new Json.Items(keyspaces));
     }
 
@@ -166,6 +170,25 @@ final class RingRoutes {
                     .add(seen.node().endpoint().toString());
         }
         return grouped("version", releases);
+    }
+
+    private static Json helenusReleases(ClusterView view) {
+        SortedMap<Release, List<String>> releases =
+                new TreeMap<>(
+                        Comparator.comparingInt(Release::featureLevel)
+                                .thenComparing(Release::version));
+        for (ClusterView.Seen seen : view.nodes()) {
+            releases.computeIfAbsent(Release.of(seen.node()), _ -> new ArrayList<>())
+                    .add(seen.node().endpoint().toString());
+        }
+        List<Json> items = new ArrayList<>();
+        releases.forEach((release, nodes) ->
+                items.add(
+                        Json.object()
+                                .put("version", release.version())
+                                .put("feature_level", release.featureLevel())
+                                .putTexts("nodes", nodes)));
+        return new Json.Items(items);
     }
 
     private static Json grouped(String name, SortedMap<String, List<String>> groups) {

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterTransformation.CancelLeave;
 import io.helenus.engine.cluster.ClusterTransformation.ChangeSchema;
 import io.helenus.engine.cluster.ClusterTransformation.FinishJoin;
 import io.helenus.engine.cluster.ClusterTransformation.PlaceRows;
+import io.helenus.engine.cluster.ClusterTransformation.RaiseFeatureLevel;
 import io.helenus.engine.cluster.ClusterTransformation.Register;
 import io.helenus.engine.cluster.ClusterTransformation.Relocate;
 import io.helenus.engine.cluster.ClusterTransformation.Remove;
@@ -13,6 +14,7 @@ import io.helenus.engine.cluster.ClusterTransformation.StartLeave;
 import io.helenus.engine.cluster.ClusterTransformation.TakeOver;
 import io.helenus.engine.cluster.ClusterTransformation.Update;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaCodec;
@@ -42,7 +44,9 @@ public final class ClusterCodec {
     public static final int ENTRY_HEADER_BYTES = 8 + 16 + 16 + 4;
 
     private static final int FORMAT = 1; // of transformations
-    private static final int STATE_FORMAT = 2;
+    private static final int STATE_FORMAT = 3;
+    private static final int INITIAL_STATE_FORMAT = 2; // written at the initial feature level
+    private static final int RAISE_FEATURE_LEVEL = 13;
     private static final int UUID_BYTES = 16;
     private static final int KEYSPACES_MAX = 1 << 16;
     private static final int RELOCATION_BYTES_MIN = 2 + 1 + 4;
@@ -79,6 +83,7 @@ public final class ClusterCodec {
             case TakeOver(UUID hostId) -> out.u8(10).uuid(hostId);
             case Relocate(String keyspace) -> out.u8(11).text(keyspace);
             case CancelLeave(UUID hostId) -> out.u8(12).uuid(hostId);
+            case RaiseFeatureLevel(int level) -> out.u8(RAISE_FEATURE_LEVEL).i64(level);
         }
         return out.toBytes();
     }
@@ -108,10 +113,33 @@ public final class ClusterCodec {
                     case 10 -> new TakeOver(in.uuid("a host id"));
                     case 11 -> new Relocate(in.text("a keyspace", NAME_BYTES_MAX));
                     case 12 -> new CancelLeave(in.uuid("a host id"));
-                    default -> throw in.wrong("ends kind %d, known are 1 to 12".formatted(kind));
+                    case RAISE_FEATURE_LEVEL -> new RaiseFeatureLevel(featureLevel(in));
+                    default -> throw in.wrong("ends kind %d, known are 1 to 13".formatted(kind));
                 };
         in.expectEnd();
         return result;
+    }
+
+    /// The feature level that an entry raises the cluster to; the initial one for all other entries.
+    public static int raisedFeatureLevel(LogEntry entry) {
+        ByteBuffer bytes = entry.transformation();
+        boolean raises = bytes.remaining() == 2 + Long.BYTES && bytes.get(1) == RAISE_FEATURE_LEVEL;
+        return raises ? (int) bytes.getLong(2) : FeatureLevel.INITIAL;
+    }
+
+    private static int featureLevel(ClusterInput in) {
+        long level = in.i64("a feature level");
+        if (level <= FeatureLevel.INITIAL || level > Short.MAX_VALUE) {
+            throw in.wrong("ends a feature level that is " + level);
+        }
+        if (level > FeatureLevel.CURRENT) {
+            NewerVersionException newer =
+                    new NewerVersionException(
+                            "The cluster's feature level", (int) level, FeatureLevel.CURRENT);
+            throw new ClusterFormatException(
+                    0, "begins metadata for a newer release: " + newer.getMessage(), newer);
+        }
+        return (int) level;
     }
 
     private static ClusterTransformation register(ClusterInput in) {
@@ -140,10 +168,15 @@ public final class ClusterCodec {
         return format;
     }
 
+    /// At the initial feature level, the result is in a format that every release reads.
     public static byte[] encode(ClusterState state) {
-        return new ClusterOutput()
-                .u8(STATE_FORMAT)
-                .uuid(state.clusterId())
+        ClusterOutput header = new ClusterOutput();
+        if (state.featureLevel() == FeatureLevel.INITIAL) {
+            header.u8(INITIAL_STATE_FORMAT);
+        } else {
+            header.u8(STATE_FORMAT).i64(state.featureLevel());
+        }
+        return header.uuid(state.clusterId())
                 .text(state.name())
                 .i64(state.epoch())
                 .uuid(state.hash())
@@ -174,6 +207,7 @@ public final class ClusterCodec {
     public static ClusterState decodeState(ByteBuffer bytes, Collection<TableSchema> views) {
         ClusterInput in = new ClusterInput(bytes);
         int format = format(in, STATE_FORMAT);
+        int featureLevel = format > INITIAL_STATE_FORMAT ? featureLevel(in) : FeatureLevel.INITIAL;
         UUID clusterId = in.uuid("a cluster's id");
         String name = in.text("a cluster's name", NAME_BYTES_MAX);
         long epoch = in.i64("an epoch");
@@ -214,7 +248,8 @@ public final class ClusterCodec {
                         byId,
                         new TreeSet<>(members),
                         proposals,
-                        rows);
+                        rows,
+                        featureLevel);
         try {
             state.requireConsistent();
         } catch (InvalidTransformationException e) {

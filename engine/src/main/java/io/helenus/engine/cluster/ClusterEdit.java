@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterTransformation.CancelLeave;
 import io.helenus.engine.cluster.ClusterTransformation.ChangeSchema;
 import io.helenus.engine.cluster.ClusterTransformation.FinishJoin;
 import io.helenus.engine.cluster.ClusterTransformation.PlaceRows;
+import io.helenus.engine.cluster.ClusterTransformation.RaiseFeatureLevel;
 import io.helenus.engine.cluster.ClusterTransformation.Register;
 import io.helenus.engine.cluster.ClusterTransformation.Relocate;
 import io.helenus.engine.cluster.ClusterTransformation.Remove;
@@ -33,12 +34,14 @@ final class ClusterEdit {
     private final TreeSet<UUID> members;
     private Schema schema;
     private RowPlaces rows;
+    private int featureLevel;
 
     ClusterEdit(ClusterState before) {
         nodes = new TreeMap<>(before.nodes());
         members = new TreeSet<>(before.members());
         schema = before.schema();
         rows = before.rows();
+        featureLevel = before.featureLevel();
     }
 
     NavigableMap<UUID, ClusterNode> nodes() {
@@ -57,8 +60,18 @@ final class ClusterEdit {
         return rows;
     }
 
+    int featureLevel() {
+        return featureLevel;
+    }
+
     void apply(ClusterTransformation transformation) {
+        if (transformation.requiredFeatureLevel() > featureLevel) {
+            throw new InvalidTransformationException(
+                    "This change requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                            .formatted(transformation.requiredFeatureLevel(), featureLevel));
+        }
         switch (transformation) {
+            case RaiseFeatureLevel(int level) -> raiseFeatureLevel(level);
             case ChangeSchema(SchemaTransformation change) -> change(change);
             case Register(ClusterNode node) -> register(node);
             case FinishJoin(UUID hostId) ->
@@ -72,12 +85,33 @@ final class ClusterEdit {
             case Update(UUID hostId, var endpoint, var clients, String release) -> {
                 ClusterNode node = require(hostId);
                 requireFree(endpoint, hostId);
-                nodes.put(hostId, node.withAddresses(endpoint, clients, release));
+                ClusterNode updated = node.withAddresses(endpoint, clients, release);
+                requireSupport(updated, featureLevel);
+                nodes.put(hostId, updated);
             }
             case AddMember(UUID hostId) -> addMember(hostId);
             case RemoveMember(UUID hostId) -> removeMember(hostId);
             case PlaceRows() -> rows = RowPlaces.ON_RING;
             case Relocate(String keyspace) -> relocate(keyspace);
+        }
+    }
+
+    private void raiseFeatureLevel(int level) {
+        if (level <= featureLevel || level > FeatureLevel.CURRENT) {
+            throw new InvalidTransformationException(
+                    "The feature level cannot change from %d to %d; this release supports levels up to %d"
+                            .formatted(featureLevel, level, FeatureLevel.CURRENT));
+        }
+        nodes.values().forEach(node -> requireSupport(node, level));
+        featureLevel = level;
+    }
+
+    private static void requireSupport(ClusterNode node, int level) {
+        int supported = Release.of(node).featureLevel();
+        if (supported < level) {
+            throw new InvalidTransformationException(
+                    "The Helenus release of node %s supports feature level %d, but the cluster requires level %d: upgrade that node"
+                            .formatted(node, supported, level));
         }
     }
 
@@ -142,6 +176,7 @@ final class ClusterEdit {
             throw new InvalidTransformationException(
                     "The cluster has %d nodes, that is the limit".formatted(nodes.size()));
         }
+        requireSupport(node, featureLevel);
         requireFree(node.endpoint(), node.hostId());
         TreeSet<Long> wanted = new TreeSet<>(node.tokens());
         int count = wanted.size();

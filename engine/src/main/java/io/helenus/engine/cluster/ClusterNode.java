@@ -12,7 +12,7 @@ import java.util.UUID;
 /// @param endpoint for other nodes
 /// @param nativeEndpoint for clients
 /// @param tokens ascending, at least one
-/// @param release version of Helenus that it runs
+/// @param release the Helenus release that it runs, as [Release#text]
 public record ClusterNode(
         UUID hostId,
         Endpoint endpoint,

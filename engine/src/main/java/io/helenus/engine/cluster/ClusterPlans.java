@@ -126,6 +126,16 @@ public final class ClusterPlans {
         return state -> state.hasRowsPlaced() ? null : new ClusterTransformation.PlaceRows();
     }
 
+    /// Raises the feature level to the highest one that all nodes support.
+    public static ClusterPlanner raiseFeatureLevel() {
+        return state -> {
+            int level = Math.min(state.supportedFeatureLevel(), FeatureLevel.CURRENT);
+            return level > state.featureLevel()
+                    ? new ClusterTransformation.RaiseFeatureLevel(level)
+                    : null;
+        };
+    }
+
     /// The members become one more, if they are too few and there is somebody.
     public static ClusterPlanner fillMembers() {
         return state -> {

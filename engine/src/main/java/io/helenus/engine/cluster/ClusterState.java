@@ -41,6 +41,7 @@ public final class ClusterState {
     private final SortedSet<UUID> members;
     private final Map<UUID, Long> recentProposals; // the oldest first
     private final RowPlaces rows;
+    private final int featureLevel;
 
     ClusterState(
             UUID clusterId,
@@ -52,7 +53,9 @@ public final class ClusterState {
             NavigableMap<UUID, ClusterNode> nodes,
             SortedSet<UUID> members,
             Map<UUID, Long> recentProposals,
-            RowPlaces rows) {
+            RowPlaces rows,
+            int featureLevel) {
+        this.featureLevel = featureLevel;
         this.rows = rows;
         this.clusterId = clusterId;
         this.name = name;
@@ -91,7 +94,8 @@ public final class ClusterState {
                 nodes,
                 members,
                 Map.of(),
-                RowPlaces.ON_RING);
+                RowPlaces.ON_RING,
+                Release.of(first).featureLevel());
     }
 
     /// The state of a node whose log is from before it was part of a cluster: it is one of this node
@@ -119,6 +123,19 @@ public final class ClusterState {
     /// Of all entries up to this one, in their order.
     public UUID hash() {
         return hash;
+    }
+
+    /// The [FeatureLevel] that the cluster is at. It never falls.
+    public int featureLevel() {
+        return featureLevel;
+    }
+
+    /// The highest feature level that the announced releases of all nodes support.
+    public int supportedFeatureLevel() {
+        return nodes.values().stream()
+                .mapToInt(node -> Release.of(node).featureLevel())
+                .min()
+                .orElse(featureLevel);
     }
 
     /// The node that proposed the last entry.
@@ -301,7 +318,8 @@ public final class ClusterState {
                 edit.nodes(),
                 edit.members(),
                 proposals,
-                edit.rows());
+                edit.rows(),
+                edit.featureLevel());
     }
 
     /// Throws what [#apply] would.

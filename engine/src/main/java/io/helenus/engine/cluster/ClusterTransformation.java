@@ -6,6 +6,15 @@ import java.util.UUID;
 
 /// One change of what the cluster agrees on.
 public sealed interface ClusterTransformation {
+    /// The [FeatureLevel] that a cluster must have for this change. A state refuses it below that level, so
+    /// it is never proposed while a node could not parse it.
+    default int requiredFeatureLevel() {
+        return FeatureLevel.INITIAL;
+    }
+
+    /// Raises the feature level to one that the release of every node supports.
+    record RaiseFeatureLevel(int level) implements ClusterTransformation {}
+
     /// A change of the schema.
     record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {}
 

@@ -13,6 +13,7 @@
 /// | `StagedChange`          | a change of who has which rows, which takes several steps         |
 /// | `MembershipChange`      | the steps of a node into the cluster, and out of it               |
 /// | `RelocationChange`      | the steps of rows whose keyspace is replicated in another way now |
+/// | `FeatureLevel`, `Release` | what the cluster may use, and what each node supports           |
 /// | `ClusterCodec`          | all of them as bytes                                              |
 ///
 /// The *epoch* of a state is the number of its last entry. Applying an entry needs nothing but the
@@ -35,6 +36,20 @@
 ///
 /// Everything here is immutable; any thread.
 ///
+/// # Feature levels
+///
+/// Each node announces its [io.helenus.engine.cluster.Release] when it starts. When all releases support a
+/// higher [io.helenus.engine.cluster.FeatureLevel] and all nodes are up, a metadata member raises the level. A
+/// new cluster starts at the level of its first node. The level never falls, and a node below it is refused.
+///
+/// | to add | gate it like this |
+/// |---|---|
+/// | a transformation, or a field of one | a new kind that overrides `requiredFeatureLevel()` |
+/// | a field of the state | write it only in format 3, and give it a default at the initial level |
+/// | behaviour that all nodes must share | test `state.featureLevel()` |
+///
+/// Add a level, and an internode version with it, only if the current one has been released.
+///
 /// # Bytes
 ///
 /// Integers are big-endian. `text` is u16 length and UTF-8, `bytes` i32 length and so many bytes,
@@ -56,9 +71,11 @@
 /// | 10 take over   | u128 host id                                                             |
 /// | 11 relocate    | text keyspace                                                            |
 /// | 12 cancel leave| u128 host id                                                             |
+/// | 13 raise level | i64 feature level                                                        |
 /// | node           | u128 host id · endpoint · endpoint for clients · text data centre ·      |
 /// |                | text rack · u8 state · text release · list of i64 tokens, ascending      |
-/// | state          | u8 format (2) · u128 cluster id · text name · i64 epoch · u128 hash ·    |
+/// | state          | u8 format (2 at feature level 1, else 3) · i64 feature level (format 3) · |
+/// |                | u128 cluster id · text name · i64 epoch · u128 hash ·    |
 /// |                | u128 last proposer · list of node, ascending by host id · list of u128   |
 /// |                | members, ascending · list of (u128 proposal · i64 epoch), ascending by   |
 /// |                | epoch · bytes schema · u8 1 if rows are placed · list of relocation,     |

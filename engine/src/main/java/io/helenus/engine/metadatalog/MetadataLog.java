@@ -18,7 +18,8 @@ public final class MetadataLog implements Closeable {
 
     private static final String TEMPORARY_NAME = NAME + ".tmp";
     private static final int MAGIC = 0x484D444C; // HMDL
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
+    private static final int VERSION_OF_INITIAL_LEVEL = 2; // same layout; older releases open it
     private static final int VERSION_OF_ONE_NODE = 1; // had changes of the schema and no states
 
     private final MetadataFiles files;
@@ -64,7 +65,7 @@ public final class MetadataLog implements Closeable {
 
     private static RecordFormat create(MetadataFiles files, RandomGenerator random)
             throws IOException {
-        RecordFormat format = new RecordFormat(MAGIC, VERSION, random.nextLong());
+        RecordFormat format = new RecordFormat(MAGIC, VERSION_OF_INITIAL_LEVEL, random.nextLong());
         try (MetadataFile created = files.open(TEMPORARY_NAME)) {
             created.truncate(0);
             created.write(format.header(), 0);
@@ -188,9 +189,16 @@ public final class MetadataLog implements Closeable {
     }
 
     /// Puts a file with just these records in the place of the one that there is.
-    public void rewrite(List<MetadataRecord> content) throws IOException {
+    ///
+    /// @param initialLevel whether the cluster is at the initial feature level; if not, the file gets a
+    ///     version that older releases refuse to open
+    public void rewrite(List<MetadataRecord> content, boolean initialLevel) throws IOException {
         requireWhole();
-        RecordFormat newFormat = new RecordFormat(MAGIC, VERSION, random.nextLong());
+        RecordFormat newFormat =
+                new RecordFormat(
+                        MAGIC,
+                        initialLevel ? VERSION_OF_INITIAL_LEVEL : VERSION,
+                        random.nextLong());
         MetadataFile newFile = files.open(TEMPORARY_NAME);
         long newEnd = RecordFormat.HEADER_BYTES;
         try {

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.MetadataEnvironment;
 import io.helenus.engine.cluster.metadata.MetadataService;
@@ -360,7 +361,7 @@ final class NodeMetadata implements AutoCloseable {
         if (told.port() == 0 && known != null) { // the port is known when it listens
             told = Endpoint.of(told.address().getAddress(), known.nativeEndpoint().port());
         }
-        return joining(self(), told, location(), Node.RELEASE_VERSION);
+        return joining(self(), told, location(), Release.CURRENT.text());
     }
 
     private ClusterPlans.Joining joining(ClusterNode known) {

@@ -155,6 +155,6 @@ final class ClusterCodecPropertyTest {
         byte[] kind = new ClusterOutput().u8(1).u8(99).toBytes();
         assertThatExceptionOfType(ClusterFormatException.class)
                 .isThrownBy(() -> ClusterCodec.decode(ByteBuffer.wrap(kind), RICH.schema()))
-                .withMessageContaining("kind 99, known are 1 to 12");
+                .withMessageContaining("kind 99, known are 1 to 13");
     }
 }

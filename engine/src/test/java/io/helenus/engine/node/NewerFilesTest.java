@@ -120,7 +120,7 @@ class NewerFilesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"metadata, 2", "prepared, 1"})
+    @CsvSource({"metadata, 3", "prepared, 1"})
     void metadataOfALaterReleaseEndTheStart(String name, int readable) throws IOException {
         Path path = file("metadata/" + name + "[.]log");
         makeLater(path, 4, 16);

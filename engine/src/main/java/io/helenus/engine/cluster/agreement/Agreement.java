@@ -531,6 +531,11 @@ public final class Agreement {
         tail.add(entry);
         acceptor.reset();
         entriesInFile++;
+        if (after.featureLevel() != before.featureLevel()) {
+            // The next tick rewrites the file, with a version that older releases refuse.
+            entriesInFile = settings.entriesPerSnapshot();
+            askAtNanos = nowNanos;
+        }
         afterForce.run(() -> effects.add(new AgreementEffect.Applied(before, after, entry)));
         proposer.onEntry(entry, after);
     }

@@ -1,5 +1,7 @@
 package io.helenus.engine.cluster.agreement;
 
+import io.helenus.engine.cluster.ClusterCodec;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.LogEntry;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -37,6 +39,22 @@ public record AgreementMessage(
     }
 
     record Snapshot(ByteBuffer state) implements Body {}
+
+    /// The feature level that a node must support to parse the entries in this message.
+    public int raisedFeatureLevel() {
+        List<LogEntry> entries =
+                switch (body) {
+                    case Promise(_, _, Vote vote) when vote != null -> List.of(vote.entry());
+                    case Accept(_, LogEntry entry) -> List.of(entry);
+                    case Decided(LogEntry entry) -> List.of(entry);
+                    case Entries(List<LogEntry> all) -> all;
+                    default -> List.of();
+                };
+        return entries.stream()
+                .mapToInt(ClusterCodec::raisedFeatureLevel)
+                .max()
+                .orElse(FeatureLevel.INITIAL);
+    }
 
     /// For traces.
     @Override

@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterFormatException;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.agreement.Agreement;
 import io.helenus.engine.cluster.agreement.AgreementCodec;
 import io.helenus.engine.cluster.agreement.AgreementEffect;
@@ -61,6 +62,7 @@ public final class MetadataService implements ClusterMetadata {
     private final NodeIdentity identity;
     private final MetadataEnvironment environment;
     private final List<ClusterListener> listeners = new CopyOnWriteArrayList<>();
+    private final FeatureLevelUpgrade upgrade;
     private volatile @Nullable ClusterState current;
 
     /// Up to which nothing that follows from a change is left to be done. Written by the applier.
@@ -108,6 +110,24 @@ public final class MetadataService implements ClusterMetadata {
                         self,
                         environment.random(),
                         views);
+        upgrade = new FeatureLevelUpgrade(this, environment.timer(), this::runsAtLevel);
+        listeners.add(upgrade);
+    }
+
+    private boolean runsAtLevel(ClusterNode node, int level) {
+        Network known = network;
+        return known != null
+                && known.isUp.test(node.endpoint())
+                && known.messenger.versionOf(node.endpoint())
+                        >= FeatureLevel.messagingVersion(level);
+    }
+
+    private void refuseOlderNodes() {
+        Network known = network;
+        ClusterState state = current;
+        if (known != null && state != null) {
+            known.messenger.requireVersion(FeatureLevel.messagingVersion(state.featureLevel()));
+        }
     }
 
     // ---- beginnings
@@ -146,6 +166,7 @@ public final class MetadataService implements ClusterMetadata {
         durableEpoch = agreement.epoch();
         appliedEpoch = durableEpoch;
         post(() -> run(List::of)); // wakes it up from now on
+        upgrade.check();
     }
 
     /// What an earlier process had not done of what follows from its changes is done now.
@@ -202,6 +223,7 @@ public final class MetadataService implements ClusterMetadata {
         messenger.register(Verb.METADATA, environment.owner(), this::onMessage);
         messenger.register(Verb.METADATA_EPOCH, environment.owner(), this::onEpochAsked);
         network = new Network(messenger, isUp);
+        refuseOlderNodes();
     }
 
     /// Takes no part any more: proposals that wait fail. Complete when the owner has nothing to do.
@@ -530,8 +552,16 @@ public final class MetadataService implements ClusterMetadata {
             LOG.debug("Nothing can be sent yet: {} to {}", message, to);
             return;
         }
+        // The transport drops it rather than deliver it to a release that cannot parse it.
+        int level = Math.max(latestFeatureLevel(), message.raisedFeatureLevel());
+        int version = Math.max(known.messenger.versionOf(to), FeatureLevel.messagingVersion(level));
         byte[] bytes = AgreementCodec.encode(message);
-        known.messenger.send(to, Verb.METADATA, ByteBuffer.wrap(bytes));
+        known.messenger.send(to, Verb.METADATA, version, ByteBuffer.wrap(bytes));
+    }
+
+    private int latestFeatureLevel() {
+        ClusterState latest = agreement.state();
+        return latest == null ? FeatureLevel.INITIAL : latest.featureLevel();
     }
 
     private void answer(UUID id, Outcome outcome) {
@@ -555,7 +585,7 @@ public final class MetadataService implements ClusterMetadata {
         // Nothing is in it that is not in the file there is: then that may stay in use.
         boolean isNews = durableEpoch != agreement.epoch() || !pending.isEmpty();
         try {
-            pending.rewrite(content);
+            pending.rewrite(content, latestFeatureLevel());
         } catch (IOException e) {
             LOG.error("{} could not be written anew", log.describe(), e);
             if (isNews || !log.isWhole()) {
@@ -609,6 +639,7 @@ public final class MetadataService implements ClusterMetadata {
 
     private void apply(@Nullable ClusterState before, ClusterState after) {
         current = after;
+        refuseOlderNodes();
         for (ClusterListener listener : listeners) {
             try {
                 listener.changed(before, after);

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.metadata;
 
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.agreement.AgreementRecord;
 import io.helenus.engine.metadatalog.MetadataLog;
 import io.helenus.engine.metadatalog.MetadataRecord;
@@ -42,11 +43,12 @@ final class PendingRecords {
     /// that it is there.
     ///
     /// @throws IOException if that fails: the file of before may still be in use, if the log is whole
-    void rewrite(List<AgreementRecord> content) throws IOException {
+    void rewrite(List<AgreementRecord> content, int featureLevel) throws IOException {
         List<ByteBuffer> bytes =
                 content.stream().map(each -> ByteBuffer.wrap(each.toBytes())).toList();
         log.rewrite(
-                List.of(new MetadataRecord.Identity(identity), new MetadataRecord.Agreed(bytes)));
+                List.of(new MetadataRecord.Identity(identity), new MetadataRecord.Agreed(bytes)),
+                featureLevel == FeatureLevel.INITIAL);
         unwritten.clear();
     }
 

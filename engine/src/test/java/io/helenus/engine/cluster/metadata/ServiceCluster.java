@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.MessageTransport;
+import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.MetadataHistory;
@@ -39,6 +40,10 @@ final class ServiceCluster implements AutoCloseable {
                     Comparator.comparingLong(Event::atNanos).thenComparingLong(Event::order));
     private final Map<Endpoint, Member> members = new TreeMap<>();
     final TreeSet<Endpoint> cutOff = new TreeSet<>();
+
+    /// Nodes that gossip reports as down.
+    final TreeSet<Endpoint> down = new TreeSet<>();
+
     private final Path directory;
     private final AgreementSettings settings;
     private long nanos = 1;
@@ -146,6 +151,10 @@ final class ServiceCluster implements AutoCloseable {
         final MetadataLog log;
         final MetadataService service;
         final Messenger messenger;
+
+        /// The internode version that its connections negotiate.
+        int version = MessagingVersion.CURRENT;
+
         private @Nullable Receiver receiver;
 
         Member(int number) throws IOException {
@@ -173,7 +182,7 @@ final class ServiceCluster implements AutoCloseable {
                             ServiceCluster.this::after,
                             service::epoch,
                             new Random(number));
-            service.connect(messenger, _ -> true);
+            service.connect(messenger, other -> !down.contains(other));
             messenger.start();
         }
 
@@ -188,7 +197,16 @@ final class ServiceCluster implements AutoCloseable {
         }
 
         @Override
+        public int versionOf(Endpoint peer) {
+            Member other = members.get(peer);
+            return other == null ? MessagingVersion.OLDEST : Math.min(version, other.version);
+        }
+
+        @Override
         public void send(Endpoint to, Message message) {
+            if (message.version() > versionOf(to)) {
+                return;
+            }
             after(
                     1_000,
                     () -> {

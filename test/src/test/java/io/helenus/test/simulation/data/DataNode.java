@@ -6,6 +6,7 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.Release;
 import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.schema.Schema;
 import io.helenus.gossip.Endpoint;
@@ -51,7 +52,7 @@ final class DataNode {
                         Endpoint.ipv4(address, CLIENT_PORT),
                         location,
                         NodeState.JOINING,
-                        "",
+                        Release.CURRENT.text(),
                         simulation.random.longs(TOKENS).boxed().toList());
         disk = new CrashingDisk(simulation.random);
         setClock();

@@ -1,0 +1,23 @@
+package io.helenus.engine.cluster;
+
+import io.helenus.engine.messaging.MessagingVersion;
+
+/// The cluster feature levels. A cluster is at a level only if the release of every node supports it; the
+/// package documentation explains how a change is gated on it.
+public final class FeatureLevel {
+    /// What every release supports. Metadata at this level is stored and sent in the first released formats.
+    public static final int INITIAL = 1;
+
+    /// Every node supports internode version 3.
+    public static final int TWO = 2;
+
+    /// The highest level that this release supports.
+    public static final int CURRENT = TWO;
+
+    private FeatureLevel() {}
+
+    /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
+    public static int messagingVersion(int level) {
+        return level >= TWO ? MessagingVersion.V3 : MessagingVersion.V2;
+    }
+}
