@@ -39,9 +39,6 @@ final class FollowedWrites {
     private static final Logger LOG = LoggerFactory.getLogger(FollowedWrites.class);
     private static final int MICROS = 1_000_000;
 
-    /// What a mutation takes in a record of the log, and in one of the batchlog, beside its own bytes.
-    private static final int PART_BYTES = 100;
-
     private final StorageEngine storage;
     private final PartitionQueues queues;
     private final Executor executor;
@@ -61,7 +58,9 @@ final class FollowedWrites {
     }
 
     void passTo(FollowingReplicas replicas, Batchlog batchlog, BatchIds ids) {
-        place = new LongWrite.Place(storage, replicas, batchlog, ids, executor);
+        place =
+                new LongWrite.Place(
+                        storage, replicas, batchlog, ids, executor, new PartitionQueues(executor));
     }
 
     /// @param forced seen after its record has been forced
@@ -175,13 +174,10 @@ final class FollowedWrites {
             }
             try {
                 Followers.Existing existing = existing();
-                WriteBatch batch = new WriteBatch();
-                Sending sending = place.replicas().add(existing.writes(), batch);
-                InTurn told = new InTurn(turn, new Told(done, existing));
-                WriteCallback end = sending == null ? told : sending.before(told);
-                if (batch.count() == 0 || storage.write(batch, end) == WriteOutcome.APPLIED) {
-                    end.applied();
-                }
+                List<Followers.Write> updates =
+                        place.replicas().ofReplicatedRows(table, existing.writes());
+                new ViewUpdateWriter(place, updates, new InTurn(turn, new Told(done, existing)))
+                        .begin();
             } catch (RuntimeException e) {
                 turn.end();
                 done.completeExceptionally(e);
@@ -228,7 +224,7 @@ final class FollowedWrites {
     }
 
     /// Ends a turn with the write.
-    private record InTurn(Turn turn, WriteCallback callback) implements WriteCallback {
+    record InTurn(Turn turn, WriteCallback callback) implements WriteCallback {
         @Override
         public void applied() {
             turn.end();
@@ -279,15 +275,13 @@ final class FollowedWrites {
             WriteBatch all = new WriteBatch();
             List<Followers.Changes> changes = begin(batch, all);
             List<Followers.Write> follow = next(changes, mode);
-            if (!changes.isEmpty() || !isOneRecord(batch, follow)) {
-                if (mode == ReadMode.CACHED) {
-                    throw BlockNotCachedException.INSTANCE; // it takes too long for an event loop
-                }
-                Source source = new Source(batch, forced, changes, later);
-                new LongWrite(place, all, forced, follow, source, later).begin();
-                return WriteOutcome.LATER;
+            if (!changes.isEmpty() || bytes(follow) > Followers.PART_BYTES_MAX) {
+                return writeInParts(batch, forced, mode, later);
             }
             Sending sending = place.replicas().add(follow, all);
+            if (!follow.isEmpty() && !ViewUpdateWriter.fits(all, storage)) {
+                return writeInParts(batch, forced, mode, later);
+            }
             WriteCallback end = sending == null ? later : sending.before(later);
             try {
                 WriteOutcome outcome =
@@ -305,6 +299,18 @@ final class FollowedWrites {
         }
     }
 
+    /// Computes the view updates anew, so that none of them stays in memory while the write waits.
+    private WriteOutcome writeInParts(
+            WriteBatch batch, boolean forced, ReadMode mode, WriteCallback later) {
+        if (mode == ReadMode.CACHED) {
+            throw BlockNotCachedException.INSTANCE; // it takes too long for an event loop
+        }
+        WriteBatch base = new WriteBatch();
+        Source source = new Source(batch, forced, begin(batch, base), later);
+        new LongWrite(place, base, forced, source, later).begin();
+        return WriteOutcome.LATER;
+    }
+
     /// Begins to find out what follows.
     ///
     /// @param all gets the batch, and who was asked
@@ -320,7 +326,7 @@ final class FollowedWrites {
             Followers followers = table.followers();
             if (followers != null) {
                 all.follows(table, followers);
-                changes.add(followers.changes(table, batch, now));
+                changes.add(followers.changes(table, batch, now, place.replicas().roles(table)));
             }
         }
         return changes;
@@ -334,7 +340,7 @@ final class FollowedWrites {
         ReadContext context = known == null ? storage.newReadContext() : known;
         try {
             boolean isWhole = true;
-            while (isWhole && !changes.isEmpty()) {
+            while (isWhole && !changes.isEmpty() && bytes(follow) < Followers.PART_BYTES_MAX) {
                 Followers.Changes first = changes.getFirst();
                 follow.addAll(first.next(context, mode));
                 isWhole = !first.hasMore();
@@ -348,20 +354,12 @@ final class FollowedWrites {
         return follow;
     }
 
-    /// Whether all of it goes to the log as one, with room to spare.
-    private boolean isOneRecord(WriteBatch batch, List<Followers.Write> follow) {
+    private static long bytes(List<Followers.Write> updates) {
         long bytes = 0;
-        for (Followers.Write write : follow) {
-            bytes += write.mutation().length();
+        for (Followers.Write update : updates) {
+            bytes += update.bytes();
         }
-        if (bytes == 0) {
-            return true; // whatever the log says of it
-        }
-        for (int i = 0; i < batch.count(); i++) {
-            bytes += batch.length(i);
-        }
-        long parts = (long) batch.count() + follow.size();
-        return bytes + PART_BYTES * parts <= storage.recordBytesMax();
+        return bytes;
     }
 
     /// What follows from a long write, as far as that has not been found yet.

@@ -4,6 +4,7 @@ import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.RequestFailure;
 import io.helenus.engine.messaging.ResponseHandler;
 import io.helenus.engine.storage.Followers;
+import io.helenus.engine.storage.Followers.ReplicaRole;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
@@ -13,18 +14,17 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Where the rows of followers are, which other nodes may have. Each replica of a base row tells one of the replicas of
-/// the row that follows, itself if it is one, so that each of those hears of it once; and those that are about to have
-/// it. What goes to others is kept in this node's batchlog, written as one with the base row, until they have it. Any
+/// Routes view updates to the view replicas that [ViewReplicaPairing] chooses. An update for another node is stored in this
+/// node's batchlog, in the same commit log record as the base write, until that node has acknowledged it or has a hint. Any
 /// thread.
 final class FollowingReplicas {
     private final StorageEngine storage;
@@ -47,105 +47,102 @@ final class FollowingReplicas {
         this.ids = ids;
     }
 
-    /// Adds to a batch what this node has to write.
+    /// This node's role for the partitions of a base table, by token.
+    LongFunction<ReplicaRole> roles(TableStore base) {
+        ServedTable table = tables.apply(base.name().id());
+        if (table == null) {
+            return _ -> ReplicaRole.OTHER;
+        }
+        KeyspaceReplicas keyspace = table.replicas();
+        if (keyspace.areHereOnly()) {
+            return _ -> ReplicaRole.ONLY;
+        }
+        return token -> keyspace.of(token).hasSelf() ? ReplicaRole.NATURAL : ReplicaRole.OTHER;
+    }
+
+    /// Drops the updates built from base rows that this node no longer replicates. Such rows remain until a cleanup and miss
+    /// later writes, so they would add view rows that no base replica ever removes.
+    List<Followers.Write> ofReplicatedRows(TableStore base, List<Followers.Write> updates) {
+        ServedTable table = tables.apply(base.name().id());
+        if (table == null || table.replicas().areHereOnly()) {
+            return updates;
+        }
+        return updates.stream()
+                .filter(each -> isWrittenHere(table.replicas().of(each.token())))
+                .toList();
+    }
+
+    private static boolean isWrittenHere(ReplicaSet replicas) {
+        for (int i = 0; i < replicas.writes(); i++) {
+            if (replicas.write(i).isSelf()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Adds the local view updates to a batch, and a batchlog row for the remote ones.
     ///
-    /// @return what others have to be told when that is done; null if there is nothing
+    /// @return what has to be sent once the batch is written; null if nothing
     @Nullable Sending add(List<Followers.Write> writes, WriteBatch batch) {
+        long nowMicros = TimeUnit.MILLISECONDS.toMicros(calls.nowMillis());
         Sending sending = null;
+        ServedTable table = null;
         for (Followers.Write write : writes) {
             TableStore here = storage.table(write.table());
             if (here == null) {
                 continue; // it could not be opened, or has just been dropped
             }
-            ServedTable table = tables.apply(write.table());
-            if (table == null || table.replicas().areHereOnly()) {
-                batch.add(here, write.mutation());
+            if (table == null || !table.id().equals(write.table())) {
+                table = tables.apply(write.table());
+            }
+            ByteWriter mutation = write.mutation();
+            ViewReplicaPairing pairing = table == null ? null : table.replicas().pairing(nowMicros);
+            if (table == null || pairing == null || pairing.layout().isAlone) {
+                batch.add(here, mutation);
                 continue;
             }
-            for (ReplicaNode node : told(table, write)) {
+            int at = MutationReader.partitionOffset(mutation.array(), 0, mutation.length());
+            long token = RowKeys.token(mutation.array(), at);
+            boolean isLogged = false;
+            for (ReplicaNode node :
+                    pairing.targets(write.token(), token, write.timestamp(), nowMicros)) {
                 if (node.isSelf()) {
-                    batch.add(here, write.mutation());
-                } else {
-                    sending = sending == null ? new Sending(ids.next()) : sending;
-                    sending.add(node, table, write.mutation());
+                    batch.add(here, mutation);
+                    continue;
+                }
+                sending = sending == null ? new Sending(ids.next()) : sending;
+                sending.add(node, table, mutation);
+                if (!isLogged) { // batchlog replay writes it to all view replicas
+                    sending.batch.add(here, mutation);
+                    isLogged = true;
                 }
             }
         }
         TableStore kept = sending == null ? null : storage.table(BatchRow.table());
         if (sending != null && kept != null) {
-            byte[] row = BatchRow.keep(sending.id, sending.batch.writes());
+            byte[] row = BatchRow.keep(sending.id, sending.batch);
+            sending.batch.clear();
             batch.add(kept, row, 1, row.length - 1);
         }
         return sending;
     }
 
-    private static List<ReplicaNode> told(ServedTable table, Followers.Write write) {
-        ByteWriter mutation = write.mutation();
-        int at = MutationReader.partitionOffset(mutation.array(), 0, mutation.length());
-        ReplicaSet replicas = table.replicas().of(RowKeys.token(mutation.array(), at));
-        return told(table.replicas().of(write.token()), replicas);
-    }
-
-    /// @param base who has the base row
-    /// @param followers who has the row that follows
-    static List<ReplicaNode> told(ReplicaSet base, ReplicaSet followers) {
-        List<ReplicaNode> told = new ArrayList<>(1);
-        ReplicaNode pair = pair(base, followers);
-        if (pair != null) {
-            told.add(pair);
-        }
-        for (int i = followers.size(); i < followers.writes(); i++) {
-            told.add(followers.write(i));
-        }
-        return told;
-    }
-
-    /// Of those that have only one of the rows, in this data centre, the first is the pair of the first, and so on.
-    private static @Nullable ReplicaNode pair(ReplicaSet base, ReplicaSet followers) {
-        if (followers.hasSelf()) {
-            return followers.get(0);
-        }
-        List<ReplicaNode> from = near(base, followers);
-        List<ReplicaNode> to = near(followers, base);
-        int self = 0;
-        while (self < from.size() && !from.get(self).isSelf()) {
-            self++;
-        }
-        // who is about to have the base row, or is alone in its data centre, tells somebody, too
-        return to.isEmpty() ? null : to.get(self % to.size());
-    }
-
-    private static List<ReplicaNode> near(ReplicaSet replicas, ReplicaSet others) {
-        List<ReplicaNode> near = new ArrayList<>(replicas.size());
-        for (int i = 0; i < replicas.size(); i++) {
-            ReplicaNode node = replicas.get(i);
-            boolean hasBoth = false;
-            for (int j = 0; j < others.size(); j++) {
-                hasBoth |= others.get(j).member().hostId().equals(node.member().hostId());
-            }
-            if (node.isInLocalDatacenter() && !hasBoth) {
-                near.add(node);
-            }
-        }
-        near.sort(Comparator.comparing(node -> node.member().hostId()));
-        return near;
-    }
-
     /// What is on its way to other nodes.
     final class Sending {
         private final UUID id;
-        private final MutationBatch batch = new MutationBatch();
+        private final WriteBatch batch = new WriteBatch(); // until the batchlog row is encoded
         private final Map<ReplicaNode, ByteWriter> payloads = new LinkedHashMap<>();
         private int graceSeconds = Integer.MAX_VALUE;
         private int open; // guarded by this, as the next
         private boolean isLost;
+        private @Nullable Runnable onSettled;
 
         private Sending(UUID id) {
             this.id = id;
         }
 
         private void add(ReplicaNode node, ServedTable table, ByteWriter mutation) {
-            batch.add(table, mutation);
             WritePayload.add(
                     payloads.computeIfAbsent(node, _ -> WritePayload.begin(false)),
                     table.id(),
@@ -157,10 +154,16 @@ final class FollowingReplicas {
 
         /// What they follow from has been written here, and so has the row of the batchlog.
         void begin() {
+            begin(null);
+        }
+
+        /// @param then runs when each node has acknowledged, has a hint, or is left to batchlog replay
+        void begin(@Nullable Runnable then) {
             batchlog.keeps(id);
             long begunMillis = calls.nowMillis();
             synchronized (this) {
                 open = payloads.size();
+                onSettled = then;
             }
             payloads.forEach((node, payload) -> {
                 byte[] bytes = payload.toArray();
@@ -175,6 +178,7 @@ final class FollowingReplicas {
                     keep(node, bytes, begunMillis);
                 }
             });
+            payloads.clear();
         }
 
         /// Begins as soon as that is written which has the row of the batchlog, and then says so.
@@ -203,13 +207,22 @@ final class FollowingReplicas {
 
         /// @param isSafe whether the node has it, or will get it; else the batchlog goes on with it
         private void settled(boolean isSafe) {
+            boolean isWritten;
+            Runnable then;
             synchronized (this) {
                 isLost |= !isSafe;
-                if (--open > 0 || isLost) {
+                if (--open > 0) {
                     return;
                 }
+                isWritten = !isLost;
+                then = onSettled;
             }
-            batchlog.isWritten(id);
+            if (isWritten) {
+                batchlog.isWritten(id);
+            }
+            if (then != null) {
+                then.run();
+            }
         }
 
         private final class Answer implements ResponseHandler {

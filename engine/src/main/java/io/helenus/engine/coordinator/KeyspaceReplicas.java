@@ -17,6 +17,7 @@ public final class KeyspaceReplicas {
 
     private final Gate gate;
     private volatile ReplicaLayout layout;
+    private volatile @Nullable ViewReplicaPairing pairing; // created by the first view update
 
     KeyspaceReplicas(ReplicaLayout layout, Gate gate) {
         this.layout = layout;
@@ -25,7 +26,21 @@ public final class KeyspaceReplicas {
 
     /// The cluster, or the replication of the keyspace, is another one now.
     void areAt(ReplicaLayout now) {
-        layout = now;
+        if (!now.equals(layout)) {
+            layout = now;
+            pairing = null; // the same layout may come back later
+        }
+    }
+
+    /// The pairing of base and view replicas under the current layout.
+    ViewReplicaPairing pairing(long nowMicros) {
+        ReplicaLayout now = layout;
+        ViewReplicaPairing known = pairing;
+        if (known == null || !known.layout().equals(now)) {
+            known = new ViewReplicaPairing(now, nowMicros);
+            pairing = known;
+        }
+        return known;
     }
 
     /// Whether there is no other node that could have anything.

@@ -6,30 +6,28 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
 import io.helenus.engine.storage.mutation.WriteCallback;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// A write from which more follows than the commit log takes as one record, such as the deletion of a large partition. It is
-/// noted in the batchlog first, then what follows is written part by part, and last the write itself together with the end of
-/// the note. If the process ends before that, the batchlog makes the write once more: the table still has all of its rows, so
-/// it is found again what follows. Until then its followers lack some of them. In the turn of the partitions.
+/// A base write whose view updates are too large for one commit log record, such as the deletion of a large partition. The
+/// write is first recorded in the batchlog, then its view updates are written part by part, and last the write itself is
+/// applied together with the removal of the batchlog row. After a crash in between, batchlog replay repeats the write: the
+/// base rows are unchanged, so it yields the same view updates. Runs under the locks of its partitions.
 final class LongWrite implements WriteCallback {
-    private static final int PART_BYTES_MAX = 1 << 20;
-
-    /// What a write works with beside itself.
+    /// What long writes and view builds share.
     ///
     /// @param executor runs what may wait for a disk
+    /// @param memory its one lock is held while a part is in memory: a small update of a large row makes large parts, which
+    ///     no limit on requests accounts for
     record Place(
             StorageEngine storage,
             FollowingReplicas replicas,
             Batchlog batchlog,
             BatchIds ids,
-            Executor executor) {}
+            Executor executor,
+            PartitionQueues memory) {}
 
     /// Finds out what follows, bit by bit.
     interface Source {
@@ -44,25 +42,17 @@ final class LongWrite implements WriteCallback {
     private final WriteBatch batch;
     private final boolean forced;
     private final Source source;
-    private final Deque<Followers.Write> found;
     private final WriteCallback end;
     private final UUID id;
     private final TableStore log;
+    private boolean isLogged;
 
     /// @param batch with bytes of its own, which says who follows
     /// @param forced seen after its record has been forced
-    /// @param found what follows, as far as it is known
-    LongWrite(
-            Place place,
-            WriteBatch batch,
-            boolean forced,
-            List<Followers.Write> found,
-            Source source,
-            WriteCallback end) {
+    LongWrite(Place place, WriteBatch batch, boolean forced, Source source, WriteCallback end) {
         this.place = place;
         this.batch = batch;
         this.forced = forced;
-        this.found = new ArrayDeque<>(found);
         this.source = source;
         this.end = end;
         id = place.ids().next();
@@ -73,22 +63,25 @@ final class LongWrite implements WriteCallback {
         log = table;
     }
 
-    /// @throws RuntimeException if it cannot be noted: then nothing was written
+    /// @throws RuntimeException if the batchlog row cannot be written: then nothing was written
     void begin() {
+        StorageEngine storage = place.storage();
         byte[] row = BatchRow.keep(id, batch);
-        write(new WriteBatch().add(log, row, 1, row.length - 1), this);
-    }
-
-    private void write(WriteBatch part, WriteCallback told) {
-        if (part.count() == 0 || place.storage().write(part, told) == WriteOutcome.APPLIED) {
-            told.applied();
+        WriteBatch logged = new WriteBatch().add(log, row, 1, row.length - 1);
+        // A write just below the record limit leaves no room for the batchlog row. Refusing it
+        // would block a
+        // hint or a repair for ever, so it goes without. One above the limit fails below, as any
+        // other does.
+        isLogged = ViewUpdateWriter.fits(logged, storage) || !ViewUpdateWriter.fits(batch, storage);
+        if (!isLogged || storage.write(logged, this) == WriteOutcome.APPLIED) {
+            applied();
         }
     }
 
-    /// A part is written.
+    /// The batchlog row or a part is written.
     @Override
     public void applied() {
-        place.executor().execute(this::goOn);
+        place.memory().enter(this::writePart, 0);
     }
 
     @Override
@@ -97,49 +90,26 @@ final class LongWrite implements WriteCallback {
         end.failed(failure);
     }
 
-    private void goOn() {
-        StorageEngine storage = place.storage();
-        if (!storage.mayWrite()) {
-            storage.whenMayWrite(this::applied);
-            return;
-        }
+    private void writePart(PartitionQueues.Turn memory) {
         try {
-            List<Followers.Write> part = nextPart();
-            if (part.isEmpty()) {
+            List<Followers.Write> part = source.next();
+            if (part == null) {
+                memory.end();
                 finish();
-                return;
+            } else {
+                new ViewUpdateWriter(place, part, new FollowedWrites.InTurn(memory, this)).begin();
             }
-            WriteBatch here = new WriteBatch();
-            FollowingReplicas.Sending sending = place.replicas().add(part, here);
-            write(here, sending == null ? this : sending.before(this));
         } catch (RuntimeException e) {
+            memory.end();
             failed(e);
         }
     }
 
-    private List<Followers.Write> nextPart() {
-        List<Followers.Write> part = new ArrayList<>();
-        int bytesMax = Math.min(PART_BYTES_MAX, place.storage().recordBytesMax() / 4);
-        for (int bytes = 0; bytes < bytesMax; bytes += part.getLast().mutation().length()) {
-            if (found.isEmpty()) {
-                List<Followers.Write> more = source.next();
-                if (more == null) {
-                    return part;
-                }
-                found.addAll(more);
-            }
-            Followers.Write first = found.poll();
-            if (first == null) {
-                return part;
-            }
-            part.add(first);
-        }
-        return part;
-    }
-
     private void finish() {
-        byte[] row = BatchRow.forget(id);
-        batch.add(log, row, 1, row.length - 1);
+        if (isLogged) {
+            byte[] row = BatchRow.forget(id);
+            batch.add(log, row, 1, row.length - 1);
+        }
         try {
             WriteOutcome outcome =
                     forced

@@ -69,6 +69,11 @@ final class ReplicaLayout {
         return new ReplicaLayout(false, counts, others, placement, sets, 0, 0);
     }
 
+    /// Whether the keyspace is moving from one replication to another.
+    boolean isRelocating() {
+        return others != null;
+    }
+
     /// Whether a node that is alone can be read at a level; another one may turn out to be unable later.
     boolean isReadable(ConsistencyLevel level) {
         return !isAlone || (readable >>> level.code() & 1) != 0;

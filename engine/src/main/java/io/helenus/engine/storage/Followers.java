@@ -4,15 +4,41 @@ import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Tables whose rows follow from those of another one: its materialized views. Storage keeps them with that table, so
 /// that who writes to it finds at once whether there are any. Any thread.
 public interface Followers {
-    /// What one partition of a follower has to be told.
+    /// Size of the view updates after which [Changes#next] ends a part.
+    int PART_BYTES_MAX = 4 << 20;
+
+    /// An update of one view partition.
     ///
-    /// @param token of the partition that it follows from
-    record Write(UUID table, ByteWriter mutation, long token) {}
+    /// @param encoder may encode a large mutation anew on each call
+    /// @param bytes approximate size of the mutation
+    /// @param token of the base partition
+    /// @param timestamp the oldest in the base write
+    record Write(UUID table, Supplier<ByteWriter> encoder, long bytes, long token, long timestamp) {
+        public ByteWriter mutation() {
+            return encoder.get();
+        }
+
+        /// The same update, reduced to a piece of its mutation.
+        public Write with(ByteWriter piece) {
+            return new Write(table, () -> piece, piece.length(), token, timestamp);
+        }
+    }
+
+    /// What this node is for a base partition.
+    enum ReplicaRole {
+        /// The only node of the cluster.
+        ONLY,
+        NATURAL,
+        /// A pending replica, or none.
+        OTHER
+    }
 
     /// What follows from some rows that are there.
     ///
@@ -42,7 +68,12 @@ public interface Followers {
     ///
     /// @param writes of which those to `base` count
     /// @param nowSeconds when what they delete has been deleted
-    Changes changes(TableStore base, WriteBatch writes, long nowSeconds);
+    /// @param roles by the token of a base partition
+    Changes changes(
+            TableStore base, WriteBatch writes, long nowSeconds, LongFunction<ReplicaRole> roles);
+
+    /// Estimates how many bytes of a base mutation the views copy, all together. Reads no stored row.
+    long updateBytes(ByteWriter mutation);
 
     /// What follows for one of them from the next rows that are there, as if those had just been written. Meanwhile
     /// others may write to them, but nobody truncates the table until all of it is written.

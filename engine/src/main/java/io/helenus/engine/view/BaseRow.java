@@ -3,6 +3,7 @@ package io.helenus.engine.view;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowReconciler;
+import io.helenus.sstable.model.RowView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +43,27 @@ final class BaseRow {
             bytes += each.suffix().length + each.value().length;
         }
         return bytes;
+    }
+
+    /// The oldest timestamp in the row's entry and elements; [Long#MAX_VALUE] if it has neither.
+    long oldestTimestamp(RowView row, ElementView element) {
+        long oldest = Long.MAX_VALUE;
+        byte[] known = entry;
+        if (known != null) {
+            row.wrap(known, 0, known.length);
+            oldest = row.hasLiveness() ? row.timestamp() : oldest;
+            oldest = row.hasDeletion() ? Math.min(oldest, row.deletionTimestamp()) : oldest;
+            while (row.nextCell()) {
+                oldest = Math.min(oldest, row.cell().timestamp());
+            }
+        }
+        for (Element each : elements) {
+            element.wrap(each.value(), 0, each.value().length);
+            long timestamp =
+                    element.isColumnDeletion() ? element.timestamp() : element.cell().timestamp();
+            oldest = Math.min(oldest, timestamp);
+        }
+        return oldest;
     }
 
     /// Up to when multi-cell columns were deleted as a whole, by their numbers.

@@ -32,7 +32,7 @@ final class ExistingRows implements BaseRows.Taker {
         this.key = key;
         this.views = views;
         this.schemaEpoch = schemaEpoch;
-        out = new ViewWrites(schemaEpoch);
+        out = new ViewWrites(schemaEpoch, true);
         this.nowSeconds = nowSeconds;
     }
 
@@ -48,7 +48,7 @@ final class ExistingRows implements BaseRows.Taker {
             partitions += isBegun(of) ? 0 : 1;
         }
         for (ViewRows view : views) {
-            view.change(null, row, nowSeconds, out);
+            view.add(row, nowSeconds, out);
         }
         rows++;
         bytes += row.bytes();
@@ -62,8 +62,9 @@ final class ExistingRows implements BaseRows.Taker {
 
     private void endPartition() {
         if (partition.length > 0) {
-            out.addTo(writes, RowKeys.token(partition, 0));
-            out = new ViewWrites(schemaEpoch);
+            // The nodes build at different times, so their updates count as arbitrarily late.
+            out.addTo(writes, RowKeys.token(partition, 0), Long.MIN_VALUE);
+            out = new ViewWrites(schemaEpoch, true);
         }
     }
 

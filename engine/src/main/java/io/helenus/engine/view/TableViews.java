@@ -6,10 +6,13 @@ import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.LongFunction;
 
 /// The materialized views of one table. Immutable; any thread.
 public final class TableViews implements Followers {
@@ -30,8 +33,20 @@ public final class TableViews implements Followers {
     }
 
     @Override
-    public Changes changes(TableStore table, WriteBatch writes, long nowSeconds) {
-        return new ViewChanges(table, base, mappings, writes, nowSeconds);
+    public Changes changes(
+            TableStore table, WriteBatch writes, long nowSeconds, LongFunction<ReplicaRole> roles) {
+        return new ViewChanges(table, base, mappings, writes, nowSeconds, roles);
+    }
+
+    @Override
+    public long updateBytes(ByteWriter mutation) {
+        MutationReader reader = new MutationReader();
+        long bytes = 0;
+        for (ViewMapping mapping : mappings) {
+            bytes +=
+                    ViewUpdateSize.of(mapping, reader.wrap(mutation.array(), 0, mutation.length()));
+        }
+        return bytes;
     }
 
     @Override

@@ -8,73 +8,107 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReconciler;
+import io.helenus.sstable.model.RowView;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// What the views of a table are told of some writes to it: in parts if these delete many rows, in the order of rows. In
-/// the turn of the partitions.
+/// Computes the view updates of some writes to a base table, under the locks of their partitions. They come in parts of
+/// bounded size, in the order of rows and then of views; between two parts no stored row is held in memory.
 final class ViewChanges implements Followers.Changes {
-    /// Of a part: rows that are there and go.
+    /// Limits of the stored rows that one part reads for range deletions.
     private static final int ROWS_MAX = 2_000;
 
     private static final int BYTES_MAX = 1 << 20;
+
+    /// A write or stored row is large if its size times the number of views exceeds this.
+    private static final int LARGE_BYTES = 1 << 20;
+
+    private static final byte[] FIRST_POSITION = {};
 
     private final TableStore table;
     private final TableSchema base;
     private final List<ViewMapping> mappings;
     private final long nowSeconds;
-    private final List<PartitionChange> changes = new ArrayList<>(1);
+    private final LongFunction<Followers.ReplicaRole> roles;
+    private final List<PartitionChange> changes;
     private final BaseKey key;
+    private final RowReconciler reconciler = new RowReconciler();
+    private final RowView cells = new RowView();
+    private final ElementView element = new ElementView();
+
+    /// A large write can outlast the timeout of the node that replays it as a hint. The retry has to be fast, or the hint
+    /// would never be acknowledged.
+    private final boolean skipsRedundantRows;
+
     private long schemaEpoch;
 
-    // What comes next.
+    // Where the next part starts.
     private int partition;
-    private byte[] position = {};
+    private byte @Nullable [] position =
+            FIRST_POSITION; // of rows not yet taken; null if there are none
+    private List<BaseRow> taken = List.of();
+    private int nextRow;
+    private int nextView;
 
-    // Of the part that is being made.
+    // Totals of the current part.
     private int rows;
     private int bytes;
+    private long updateBytes;
 
     ViewChanges(
             TableStore table,
             TableSchema base,
             List<ViewMapping> mappings,
             WriteBatch writes,
-            long nowSeconds) {
+            long nowSeconds,
+            LongFunction<Followers.ReplicaRole> roles) {
         this.table = table;
         this.base = base;
         this.mappings = mappings;
         this.nowSeconds = nowSeconds;
+        this.roles = roles;
         key = new BaseKey(base);
+        changes = new ArrayList<>(writes.count());
+        Map<ByteBuffer, PartitionChange> byKey = new HashMap<>(); // never iterated
         MutationReader reader = new MutationReader();
+        long written = 0;
         for (int i = 0; i < writes.count(); i++) {
             if (writes.table(i) == table) {
                 reader.wrap(writes.array(i), writes.offset(i), writes.length(i));
                 schemaEpoch = reader.schemaEpoch();
-                change(reader).add(reader);
+                written += writes.length(i);
+                int from = reader.partitionOffset();
+                byte[] prefix =
+                        Arrays.copyOfRange(reader.array(), from, from + reader.partitionLength());
+                PartitionChange change =
+                        writes.count() == 1
+                                ? addPartition(prefix)
+                                : byKey.computeIfAbsent(
+                                        ByteBuffer.wrap(prefix), _ -> addPartition(prefix));
+                change.add(reader);
             }
         }
+        skipsRedundantRows = isLarge(written);
     }
 
-    /// Of the partition that a mutation is of.
-    private PartitionChange change(MutationReader reader) {
-        int from = reader.partitionOffset();
-        int to = from + reader.partitionLength();
-        for (PartitionChange each : changes) {
-            if (Arrays.equals(each.partition, 0, each.partition.length, reader.array(), from, to)) {
-                return each;
-            }
-        }
-        PartitionChange change =
-                new PartitionChange(
-                        Arrays.copyOfRange(reader.array(), from, to), base.droppedCells());
+    private PartitionChange addPartition(byte[] prefix) {
+        PartitionChange change = new PartitionChange(prefix, base.droppedCells());
         changes.add(change);
         return change;
+    }
+
+    private boolean isLarge(long size) {
+        return size * mappings.size() > LARGE_BYTES;
     }
 
     @Override
@@ -84,67 +118,101 @@ final class ViewChanges implements Followers.Changes {
 
     @Override
     public List<Followers.Write> next(ReadContext context, ReadMode mode) {
-        List<Followers.Write> follow = new ArrayList<>();
+        List<Followers.Write> updates = new ArrayList<>();
+        BaseRows reader = new BaseRows();
+        long purgeSeconds = nowSeconds - base.options().gcGraceSeconds();
+        StaleViewRows stale =
+                new StaleViewRows(table.engine(), context, mode, reader, purgeSeconds);
         List<ViewRows> views = new ArrayList<>(mappings.size());
-        ViewRows.Stored stored = (mapping, place) -> stored(mapping, place, context, mode);
-        mappings.forEach(mapping -> views.add(new ViewRows(mapping, key, stored)));
+        mappings.forEach(mapping -> views.add(new ViewRows(mapping, key, stale)));
         rows = 0;
         bytes = 0;
+        updateBytes = 0;
         try (ReadView view = table.read(context)) {
-            while (hasMore() && !isFull()) {
+            while (hasMore() && !isFull() && updateBytes < Followers.PART_BYTES_MAX) {
                 PartitionChange change = changes.get(partition);
+                long token = RowKeys.token(change.partition, 0);
                 key.atPartition(change.partition);
-                ViewWrites out = new ViewWrites(schemaEpoch);
-                byte[] rest = follow(change, view, mode, views, out);
-                out.addTo(follow, RowKeys.token(change.partition, 0));
-                partition += rest == null ? 1 : 0;
-                position = rest == null ? new byte[0] : rest;
+                stale.setRole(roles.apply(token));
+                ViewWrites out = new ViewWrites(schemaEpoch, true);
+                long timestamp = follow(change, new Source(view, reader, mode), views, out);
+                out.addTo(updates, token, timestamp);
+                updateBytes += out.bytes();
+                if (position == null && nextRow == taken.size()) {
+                    partition++;
+                    position = FIRST_POSITION;
+                }
             }
         }
-        return follow;
+        return updates;
     }
+
+    private record Source(ReadView view, BaseRows reader, ReadMode mode) {}
 
     private boolean isFull() {
         return rows >= ROWS_MAX || bytes >= BYTES_MAX;
     }
 
-    private @Nullable BaseRow stored(
-            ViewMapping mapping, ViewKey place, ReadContext context, ReadMode mode) {
-        TableStore view = table.engine().table(mapping.id());
-        if (view == null) {
-            return null;
+    private boolean hasRoom(ViewWrites out) {
+        return updateBytes + out.bytes() < Followers.PART_BYTES_MAX;
+    }
+
+    /// Computes the updates for the next rows of a partition, until the part is full.
+    ///
+    /// @return the oldest timestamp written to these rows
+    private long follow(
+            PartitionChange change, Source source, List<ViewRows> views, ViewWrites out) {
+        Map<BaseRow, BaseRow> before = Map.of();
+        byte[] from = position;
+        if (nextRow == taken.size() && from != null) {
+            if (change.ranges().isEmpty()) {
+                position = null;
+            } else {
+                before = new HashMap<>();
+                position = readRanges(change, from, source, before);
+            }
+            taken = change.take(position);
+            nextRow = 0;
         }
-        try (ReadView all = view.read(context)) {
-            BaseRows reader = new BaseRows();
-            return mapping.hasElements()
-                    ? reader.readAll(all, place.partition(), place.position(), mode)
-                    : reader.read(all, place.partition(), place.position(), mode);
+        long oldest = Long.MAX_VALUE;
+        while (nextRow < taken.size() && hasRoom(out)) {
+            BaseRow row = taken.get(nextRow);
+            oldest = Math.min(oldest, row.oldestTimestamp(cells, element));
+            oldest = row.deletion.isNone() ? oldest : Math.min(oldest, row.deletion.timestamp());
+            BaseRow stored = before.get(row);
+            if (stored == null) {
+                stored = read(change.partition, row.position, source);
+            }
+            follow(RowChange.of(stored, row, reconciler), views, out);
+        }
+        return oldest;
+    }
+
+    private void follow(RowChange write, List<ViewRows> views, ViewWrites out) {
+        boolean isSkipped = skipsRedundantRows && write.isRedundant();
+        while (nextView < views.size() && hasRoom(out)) {
+            ViewRows view = views.get(nextView++);
+            if (isSkipped) {
+                view.removeSuperseded(write, nowSeconds, out);
+            } else {
+                view.change(write, nowSeconds, out);
+            }
+        }
+        if (nextView == views.size()) {
+            nextView = 0;
+            nextRow++;
         }
     }
 
-    /// @return position of the first row that is left for the next part; null if none is
-    private byte @Nullable [] follow(
-            PartitionChange change,
-            ReadView view,
-            ReadMode mode,
-            List<ViewRows> views,
-            ViewWrites out) {
-        BaseRows reader = new BaseRows();
-        Map<BaseRow, BaseRow> before = new HashMap<>();
-        byte[] rest = readRanges(change, view, mode, before);
-        for (BaseRow row : change.take(rest)) {
-            BaseRow known = before.get(row);
-            if (known == null) {
-                known =
-                        base.hasMultiCell()
-                                ? reader.readAll(view, change.partition, row.position, mode)
-                                : reader.read(view, change.partition, row.position, mode);
-            }
-            for (ViewRows each : views) {
-                each.change(known, row, nowSeconds, out);
-            }
+    private BaseRow read(byte[] prefix, byte[] rowPosition, Source source) {
+        BaseRow stored =
+                base.hasMultiCell()
+                        ? source.reader().readAll(source.view(), prefix, rowPosition, source.mode())
+                        : source.reader().read(source.view(), prefix, rowPosition, source.mode());
+        if (source.mode() == ReadMode.CACHED && isLarge(stored.bytes())) {
+            throw BlockNotCachedException.INSTANCE; // too much work for an event loop
         }
-        return rest;
+        return stored;
     }
 
     /// Reads the rows that are deleted by ranges, as many as the part has room for.
@@ -152,11 +220,11 @@ final class ViewChanges implements Followers.Changes {
     /// @param before gets them, by what is done to them
     /// @return position of the first one that was left out; null if none was
     private byte @Nullable [] readRanges(
-            PartitionChange change, ReadView view, ReadMode mode, Map<BaseRow, BaseRow> before) {
+            PartitionChange change, byte[] from, Source source, Map<BaseRow, BaseRow> before) {
         List<PartitionChange.Range> ranges = new ArrayList<>(change.ranges());
         ranges.sort((one, other) -> Arrays.compareUnsigned(one.start(), other.start()));
-        BaseRows reader = new BaseRows();
-        byte[] reached = position;
+        BaseRows reader = source.reader();
+        byte[] reached = from;
         for (PartitionChange.Range range : ranges) {
             if (Arrays.compareUnsigned(range.end(), reached) <= 0) {
                 continue;
@@ -165,11 +233,11 @@ final class ViewChanges implements Followers.Changes {
             byte[] start = isBegun ? reached : range.start();
             var _ =
                     reader.read(
-                            view,
+                            source.view(),
                             change.partition,
                             start,
                             range.end(),
-                            mode,
+                            source.mode(),
                             (_, row) -> {
                                 if (isFull()) {
                                     return false;

@@ -195,10 +195,10 @@ public final class ViewCheck {
 
     private Wanted wanted(byte[] partition, BaseRow row) {
         baseKey.atPartition(partition);
-        ViewWrites writes = new ViewWrites(0);
-        rows.change(null, row, nowSeconds(), writes);
+        ViewWrites writes = new ViewWrites(0, false);
+        rows.add(row, nowSeconds(), writes);
         List<Followers.Write> all = new ArrayList<>(1);
-        writes.addTo(all, 0);
+        writes.addTo(all, 0, 0);
         for (Followers.Write write : all) {
             MutationReader mutation =
                     new MutationReader()

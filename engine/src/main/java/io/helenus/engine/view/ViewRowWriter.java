@@ -24,6 +24,9 @@ final class ViewRowWriter {
     private static final byte[] GREATER = {HiddenCells.HERE + 1};
     private static final byte[] NOTHING = {};
 
+    /// Of the copies of the view key in the elements of one mutation.
+    private static final int KEY_COPIES_BYTES_MAX = 1 << 20;
+
     private final ViewMapping mapping;
     private final int decidingColumn;
     private final RowView row = new RowView();
@@ -32,7 +35,7 @@ final class ViewRowWriter {
     private final ByteWriter value = new ByteWriter(128);
     private final ByteWriter position = new ByteWriter(64);
     private ViewKey key = new ViewKey(NOTHING, NOTHING, null);
-    private ViewWrites out = new ViewWrites(0);
+    private ViewWrites out = new ViewWrites(0, false);
     private Deletion deletion = Deletion.NONE;
 
     ViewRowWriter(ViewMapping mapping) {
@@ -169,10 +172,34 @@ final class ViewRowWriter {
 
     /// Writes those that are newer than a deletion.
     void elements(List<Element> elements, Deletion older) {
+        if (out.mayDefer()
+                && (long) elements.size() * key.position().length > KEY_COPIES_BYTES_MAX) {
+            defer(elements.stream().filter(each -> isWanted(each, older)).toList());
+            return;
+        }
         for (Element each : elements) {
             if (isWanted(each, older)) {
                 write(each);
             }
+        }
+    }
+
+    /// Every element repeats the view's clustering key, so with a long key the view row is far larger than the base row.
+    private void defer(List<Element> elements) {
+        ViewKey place = key;
+        ViewMapping view = mapping;
+        int count = Math.max(1, KEY_COPIES_BYTES_MAX / place.position().length);
+        for (int from = 0; from < elements.size(); from += count) {
+            List<Element> some = elements.subList(from, Math.min(elements.size(), from + count));
+            long bytes = 0;
+            for (Element each : some) {
+                bytes += place.position().length + each.suffix().length + each.value().length;
+            }
+            out.defer(
+                    view.id(),
+                    place.partition(),
+                    bytes,
+                    to -> new ViewRowWriter(view).at(place, to).elements(some, Deletion.NONE));
         }
     }
 
@@ -218,11 +245,15 @@ final class ViewRowWriter {
     /// Deletes what the row has kept from an earlier time that it was there, and the base row no longer has. The base table
     /// may have forgotten since that it was deleted.
     void clean(
-            BaseRow left,
+            StaleViewRows.Found stale,
             byte @Nullable [] entry,
             List<Element> before,
             List<Element> changed,
             int nowSeconds) {
+        BaseRow left = stale.row();
+        if (left.entry == null && left.elements.isEmpty()) {
+            return;
+        }
         BitSet has = new BitSet();
         if (entry != null) {
             row.wrap(entry, 0, entry.length);
@@ -237,7 +268,7 @@ final class ViewRowWriter {
             while (row.nextCell()) {
                 CellView cell = row.cell();
                 boolean isOwn = !ViewMapping.isHidden(cell.columnId());
-                if (isOwn && !cell.isTombstone() && !has.get(cell.columnId())) {
+                if (isOwn && isStale(cell, stale) && !has.get(cell.columnId())) {
                     writer.tombstone(cell.columnId(), cell.timestamp(), nowSeconds);
                 }
             }
@@ -254,7 +285,7 @@ final class ViewRowWriter {
         for (Element each : left.elements) {
             element.wrap(each.value(), 0, each.value().length);
             if (!element.isColumnDeletion()
-                    && !element.cell().isTombstone()
+                    && isStale(element.cell(), stale)
                     && !known.contains(ByteBuffer.wrap(each.suffix()))) {
                 position.clear().writeBytes(key.position()).writeBytes(each.suffix());
                 RowWriter.elementTombstone(
@@ -265,5 +296,9 @@ final class ViewRowWriter {
                 mutation().entry(position, value);
             }
         }
+    }
+
+    private static boolean isStale(CellView cell, StaleViewRows.Found stale) {
+        return !cell.isTombstone() && cell.timestamp() <= stale.newestTimestamp();
     }
 }

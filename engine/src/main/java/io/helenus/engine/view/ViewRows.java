@@ -1,6 +1,5 @@
 package io.helenus.engine.view;
 
-import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowReconciler;
 import io.helenus.sstable.model.RowView;
 import java.util.Arrays;
@@ -9,41 +8,52 @@ import org.jspecify.annotations.Nullable;
 /// Says what a view has to be told when a row of its base table changes. That depends on nothing but the row before and
 /// the change; it can be told in any order, and more than once: see the package. Reused; one thread.
 final class ViewRows {
-    /// Reads rows that the view has here.
-    @FunctionalInterface
-    interface Stored {
-        /// @return null if this node does not have it
-        @Nullable BaseRow row(ViewMapping view, ViewKey place);
-    }
-
     private final ViewMapping mapping;
-    private final Stored stored;
+    private final @Nullable StaleViewRows stale;
     private final BaseKey key;
     private final ViewRowWriter writer;
-    private final RowReconciler reconciler = new RowReconciler();
     private final RowView row = new RowView();
 
-    /// Of a view that nobody reads.
+    /// Without looking at stored view rows.
     ViewRows(ViewMapping mapping, BaseKey key) {
-        this(mapping, key, (_, _) -> null);
+        this(mapping, key, null);
     }
 
     /// @param key has the partition that the rows are in
-    ViewRows(ViewMapping mapping, BaseKey key, Stored stored) {
-        this.stored = stored;
+    ViewRows(ViewMapping mapping, BaseKey key, @Nullable StaleViewRows stale) {
+        this.stale = stale;
         this.mapping = mapping;
         this.key = key;
         writer = new ViewRowWriter(mapping);
     }
 
-    /// @param before null if there was nothing, or if all of the row comes now
-    /// @param change what is written to it
-    /// @param nowSeconds when a row of the view that goes now has been deleted
-    void change(@Nullable BaseRow before, BaseRow change, long nowSeconds, ViewWrites out) {
-        BaseRow old = before == null ? new BaseRow(change.position) : before;
-        Deletion all = old.deletion.or(change.deletion);
-        byte[] added = unshadowed(change.entry, all);
-        byte[] after = merge(unshadowed(old.entry, change.deletion), added);
+    /// Writes the view updates of a stored base row, as if all of it were written now.
+    void add(BaseRow stored, long nowSeconds, ViewWrites out) {
+        BaseRow nothing = new BaseRow(stored.position);
+        change(RowChange.of(nothing, stored, new RowReconciler()), nowSeconds, out);
+    }
+
+    /// Writes only the removal from a view key that a redundant write names, but that is superseded here. Other base replicas
+    /// may have applied that key.
+    void removeSuperseded(RowChange write, long nowSeconds, ViewWrites out) {
+        if (mapping.isDecided()) {
+            byte[] after = write.after();
+            key.atRow(
+                    write.change().position,
+                    after == null ? null : row.wrap(after, 0, after.length));
+            DecidingCell is = DecidingCell.of(after, mapping.deciding(), row);
+            DecidingCell written = DecidingCell.of(write.change().entry, mapping.deciding(), row);
+            leave(written, is, after, write.deletion(), nowSeconds, out);
+        }
+    }
+
+    /// @param nowSeconds the deletion time of view rows that the write removes
+    void change(RowChange write, long nowSeconds, ViewWrites out) {
+        BaseRow old = write.old();
+        BaseRow change = write.change();
+        Deletion all = write.deletion();
+        byte[] added = write.added();
+        byte[] after = write.after();
         key.atRow(change.position, after == null ? null : row.wrap(after, 0, after.length));
         if (!mapping.isDecided()) {
             ViewKey place = mapping.key(key, null);
@@ -72,7 +82,7 @@ final class ViewRows {
             writer.deleted(all).write(after, is, true);
             writer.elements(old.elements, all);
             writer.elements(change.elements, all);
-            BaseRow left = stored.row(mapping, place);
+            StaleViewRows.Found left = stale == null ? null : stale.find(mapping, place);
             if (left != null) {
                 writer.clean(left, after, old.elements, change.elements, (int) nowSeconds);
             }
@@ -102,27 +112,5 @@ final class ViewRows {
         return decider == null || decider.value() == null
                 ? null
                 : mapping.key(key, decider.value());
-    }
-
-    private byte @Nullable [] merge(byte @Nullable [] old, byte @Nullable [] added) {
-        if (old == null || added == null) {
-            return old == null ? added : old;
-        }
-        ByteWriter merged = new ByteWriter(old.length + added.length);
-        reconciler.merge(old, 0, old.length, added, 0, added.length, merged);
-        return merged.toArray();
-    }
-
-    private byte @Nullable [] unshadowed(byte @Nullable [] entry, Deletion deletion) {
-        if (entry == null || deletion.isNone()) {
-            return entry;
-        }
-        ByteWriter left = new ByteWriter(entry.length);
-        return switch (reconciler.dropShadowed(
-                entry, 0, entry.length, deletion.timestamp(), left)) {
-            case ALL -> entry;
-            case SOME -> left.toArray();
-            case NONE -> null;
-        };
     }
 }

@@ -11,12 +11,16 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.query.plan.ViewWhere;
+import io.helenus.engine.query.term.TimeUuids;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.ddl.DdlAnalyzer;
 import io.helenus.engine.schema.ddl.DdlContext;
+import io.helenus.engine.schema.ddl.FunctionSupport;
 import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.udf.FunctionRuntime;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.exchange.GossipSettings;
@@ -31,6 +35,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -181,7 +186,19 @@ final class DataCluster {
     private static SchemaTransformation define(
             Schema before, Map<String, Integer> nodes, String cql, long micros) {
         UUID id = new UUID(7, before.epoch());
-        DdlContext context = new DdlContext(nodes, REPLICAS, () -> micros, () -> id, false);
+        DdlContext context =
+                new DdlContext(
+                        nodes,
+                        REPLICAS,
+                        () -> micros,
+                        () -> id,
+                        false,
+                        FunctionSupport.NONE,
+                        new ViewWhere(
+                                true,
+                                () -> micros,
+                                new TimeUuids(() -> micros, new SplittableRandom(0)),
+                                FunctionRuntime.OFF));
         SchemaTransformation change =
                 new DdlAnalyzer(before, context, KEYSPACE)
                         .analyze((SchemaStatement) CqlParser.parse(cql))

@@ -19,6 +19,7 @@ import io.helenus.engine.storage.TableBackup;
 import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableSettings;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.view.TableViews;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -71,6 +72,7 @@ final class NodeStorage implements StorageListener {
         for (TableSchema table : tablesOfClients()) {
             openTable(table);
         }
+        attachViews();
         CommitLog log =
                 CommitLog.open(
                         CommitLogOptions.defaults(LOG)
@@ -104,6 +106,17 @@ final class NodeStorage implements StorageListener {
     private Collection<TableSchema> tablesOfClients() {
         KeyspaceSchema keyspace = process.node.schema().keyspace(DataCluster.KEYSPACE);
         return keyspace == null ? List.of() : keyspace.tables().values();
+    }
+
+    private void attachViews() {
+        KeyspaceSchema keyspace = process.node.schema().keyspace(DataCluster.KEYSPACE);
+        for (TableSchema table : tablesOfClients()) {
+            TableStore store = engine.table(table.id());
+            List<TableSchema> views = keyspace == null ? List.of() : keyspace.viewsOf(table);
+            if (store != null && !views.isEmpty()) {
+                store.followedBy(new TableViews(table, views));
+            }
+        }
     }
 
     /// The schema has changed.
