@@ -35,7 +35,7 @@ public final class ReadCommand {
     private int @Nullable [] columns;
     private Kind kind = Kind.ROW;
     private boolean reversed;
-    private List<byte[]> partitionKeys = List.of(); // empty if `key` is the prefix of the only one
+    private @Nullable List<byte[]> partitionKeys; // null if `key` is the prefix of the only one
     private int prefixOf; // the partition whose prefix is in `key`
     private List<PositionRange> positions = List.of();
     private @Nullable List<PositionRange> positionsOfFirst;
@@ -54,7 +54,7 @@ public final class ReadCommand {
         table = ofTable;
         columns = wantedColumns;
         reversed = false;
-        partitionKeys = List.of();
+        partitionKeys = null;
         prefixOf = 0;
         positions = List.of();
         positionsOfFirst = null;
@@ -197,13 +197,14 @@ public final class ReadCommand {
         return endKey;
     }
 
+    /// How many partitions are read by their keys: none for an empty `IN`.
     public int partitions() {
-        return partitionKeys.isEmpty() ? 1 : partitionKeys.size();
+        return partitionKeys == null ? 1 : partitionKeys.size();
     }
 
     /// Token, length and key of a partition. Good until the next call.
     public ByteWriter prefix(int partition) {
-        if (partition != prefixOf) {
+        if (partitionKeys != null && partition != prefixOf) {
             byte[] partitionKey = partitionKeys.get(partition);
             key.clear();
             RowKeys.writePartition(
@@ -271,7 +272,7 @@ public final class ReadCommand {
     /// Lets go of the table and of a statement's values.
     void clear() {
         table = null;
-        partitionKeys = List.of();
+        partitionKeys = null;
         positions = List.of();
         positionsOfFirst = null;
         searches = List.of();

@@ -62,7 +62,7 @@ public final class Reads implements AutoCloseable {
     /// Whether this node may answer alone.
     private static boolean isHere(ReadCommand command, ConsistencyLevel level) {
         KeyspaceReplicas replicas = command.table().replicas();
-        if (replicas.areHereOnly()) {
+        if (replicas.areHereOnly() || command.partitions() == 0) {
             return true;
         }
         if (replicas.required(level) != 1) {

@@ -1,7 +1,6 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.engine.coordinator.answer.Answer;
-import io.helenus.engine.error.CqlException;
 import io.helenus.engine.index.IndexSearch;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -10,13 +9,11 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The rows of a command as the replicas together have them. What is read of the command is asked for in rounds,
 /// ahead of the reader, for several ranges at a time; whoever reads waits for them, on the virtual thread of the
@@ -26,13 +23,6 @@ import org.slf4j.LoggerFactory;
 /// are asked again. So a row that is deleted on one replica and missing from a page of another is never taken for
 /// one that is there, and a page is never short because some rows of it were deleted.
 final class SpreadRows implements RowAccess {
-    private static final Logger LOG = LoggerFactory.getLogger(SpreadRows.class);
-    private static final byte[] STATICS_START = {RowKeys.POSITION_STATIC};
-    private static final byte[] STATICS_END = {RowKeys.POSITION_STATIC + 1};
-
-    /// Partitions that are asked for at a time.
-    private static final int PARTITIONS_AHEAD = 64;
-
     private static final int ANSWER_BYTES_MIN = 256 << 10;
     private static final int ANSWER_BYTES_MAX = 4 << 20;
 
@@ -49,10 +39,9 @@ final class SpreadRows implements RowAccess {
     private final ConsistencyLevel level;
     private final GracePeriod grace;
     private final long retryNanos;
-    private final List<KeyRange> ranges = new ArrayList<>();
-    private final List<ReplicaSet> sets = new ArrayList<>(); // by range
-    private final List<@Nullable Fetched> fetched = new ArrayList<>(); // by range
-    private final int[] firstOfPartition;
+    private final List<KeyRange> ranges; // in the order of reading
+    private final List<ReplicaSet> sets; // by range
+    private final Map<Integer, Fetched> fetched = new HashMap<>(); // by range
     private final RangesAhead scanned;
     private int ahead;
     private int rowsMax;
@@ -75,25 +64,27 @@ final class SpreadRows implements RowAccess {
                         : command.table().retryNanos(calls.timeouts().read().toNanos());
         rowsMax = command.rowsMax();
         scanned = new RangesAhead(rowsMax);
-        firstOfPartition = new int[command.partitions() + 1];
         switch (command.kind()) {
             case ROW -> {
                 byte[] key = command.key().toArray();
-                add(new KeyRange(key, afterRow(key), false));
+                KeyRange range = new KeyRange(key, afterRow(key), false);
+                ranges = List.of(range);
+                sets = List.of(keyspace.of(range.token()));
                 ahead = 1;
             }
             case PARTITIONS -> {
-                addPartitions();
-                ahead = Math.min(PARTITIONS_AHEAD * firstOfPartition[1], ranges.size());
+                PartitionRanges partitions = new PartitionRanges(command);
+                ranges = partitions;
+                sets = partitions.replicas();
+                ahead = partitions.rangesPerRound();
             }
-            case SCAN -> {
+            default -> {
+                ranges = new ArrayList<>();
+                sets = new ArrayList<>();
                 addSegments(command.key().toArray(), command.endKey().toArray());
                 int here = (int) sets.stream().filter(ReplicaSet::hasSelf).count();
                 ahead = scanned.first(command.table().store(), here);
             }
-        }
-        for (int i = 0; i < ranges.size(); i++) {
-            fetched.add(null);
         }
     }
 
@@ -102,37 +93,6 @@ final class SpreadRows implements RowAccess {
         byte[] end = key.clone();
         end[end.length - 1]++;
         return end;
-    }
-
-    private void add(KeyRange range) {
-        ranges.add(range);
-        sets.add(keyspace.of(range.token()));
-    }
-
-    private void addPartitions() {
-        for (int partition = 0; partition < command.partitions(); partition++) {
-            ByteWriter prefix = command.prefix(partition);
-            if (command.table().hasStatic()) {
-                add(range(prefix, STATICS_START, STATICS_END, false));
-            }
-            List<PositionRange> positions = command.positions(partition);
-            for (int i = 0; i < positions.size(); i++) {
-                PositionRange each =
-                        positions.get(command.reversed() ? positions.size() - 1 - i : i);
-                add(range(prefix, each.start(), each.end(), command.reversed()));
-            }
-            firstOfPartition[partition + 1] = ranges.size();
-        }
-    }
-
-    private static KeyRange range(ByteWriter prefix, byte[] from, byte[] to, boolean reversed) {
-        return new KeyRange(key(prefix, from), key(prefix, to), reversed);
-    }
-
-    private static byte[] key(ByteWriter prefix, byte[] position) {
-        byte[] key = Arrays.copyOf(prefix.array(), prefix.length() + position.length);
-        System.arraycopy(position, 0, key, prefix.length(), position.length);
-        return key;
     }
 
     /// Cuts a range of the whole table where other nodes have the keys.
@@ -157,12 +117,20 @@ final class SpreadRows implements RowAccess {
     /// What all have answered to a range, or to the begin of it.
     private Fetched fetched(int index) {
         Fetched known = fetched.get(index);
-        if (known == null) {
-            fetch(index);
+        if (known == null && early != null) {
+            // The early requests began at range 0, and their responses may end before this range.
+            Questions asked = early;
+            early = null;
+            take(asked);
             known = fetched.get(index);
         }
         if (known == null) {
-            throw new IllegalStateException("Replicas have answered to later ranges only");
+            requireTime();
+            take(ask(index));
+            known = fetched.get(index);
+        }
+        if (known == null) {
+            throw new IllegalStateException("A replica's response lacks the first requested range");
         }
         return known;
     }
@@ -211,29 +179,23 @@ final class SpreadRows implements RowAccess {
         return true;
     }
 
-    /// Asks for a range and some that come after it.
-    private void fetch(int first) {
-        Questions asked = early;
-        early = null;
-        if (asked == null) {
-            requireTime();
-            asked = ask(first);
-        }
+    private void take(Questions asked) {
         int round = 0;
         for (List<Integer> indexes : asked.indexes()) {
             take(asked.rounds().get(round++), indexes);
         }
     }
 
+    /// Requests a range and some of those after it.
     private Questions ask(int first) {
         if (first > 0 && command.kind() == ReadCommand.Kind.SCAN) {
             ahead = scanned.next(first);
         }
-        Collections.fill(fetched.subList(0, first), null); // nobody comes back to them
+        fetched.keySet().removeIf(index -> index < first); // nobody comes back to them
         Map<ReplicaSet, List<Integer>> bySet = new LinkedHashMap<>();
-        int last = Math.min(ranges.size(), first + ahead);
+        int last = first + Math.min(ranges.size() - first, ahead);
         for (int i = first; i < last; i++) {
-            if (fetched.get(i) == null) {
+            if (!fetched.containsKey(i)) {
                 bySet.computeIfAbsent(sets.get(i), _ -> new ArrayList<>()).add(i);
             }
         }
@@ -279,7 +241,7 @@ final class SpreadRows implements RowAccess {
             scanned.answered(answer.length());
         }
         for (int i = 0; i < sections; i++) {
-            fetched.set(indexes.get(i), new Fetched(result, i));
+            fetched.put(indexes.get(i), new Fetched(result, i));
         }
     }
 
@@ -289,49 +251,12 @@ final class SpreadRows implements RowAccess {
         if (result.answers().size() > 1 && command.table().repairsReads()) {
             List<RowRepair.Missing> missing = new RowRepair().compare(result);
             if (!missing.isEmpty()) {
-                repair(missing, round.replicas(), result.answers().size());
+                requireTime();
+                new BlockingReadRepair(calls, command.table(), level, waiting)
+                        .repair(missing, round.replicas(), result.answers().size());
             }
         }
         return result;
-    }
-
-    /// Writes what replicas lack. A read that comes later and asks others then finds it, too: also one that asks a node
-    /// that was about to become a replica, which was not asked and may have got its rows from one that lacked this.
-    private void repair(List<RowRepair.Missing> missing, ReplicaSet replicas, int answers) {
-        requireTime();
-        List<RowRepair.Missing> all = new ArrayList<>(missing);
-        for (ReplicaNode coming : replicas.alivePending()) {
-            for (RowRepair.Missing each : missing) {
-                all.add(new RowRepair.Missing(coming, each.mutation()));
-            }
-        }
-        RepairRound round = new RepairRound(calls, command.table().id(), all, waiting);
-        while (round.beginStep()) {
-            waiting.await(round::isOver);
-            if (round.hasFailed()) {
-                throw notRepaired(round.failures(), answers);
-            }
-        }
-    }
-
-    /// A failure if a replica has said why, else a time-out.
-    private CqlException notRepaired(List<RepairRound.Failure> failures, int answers) {
-        Map<ReplicaNode, RuntimeException> refusals = new LinkedHashMap<>();
-        for (RepairRound.Failure each : failures) {
-            String text =
-                    "did not take rows of %s that it lacked: %s"
-                            .formatted(command.table().store().name(), each.reason());
-            if (calls.mayLog(each.replica() + " " + command.table().id())) {
-                LOG.warn("A read fails, as {} {}", each.replica(), text);
-            }
-            if (each.isRefusal()) {
-                refusals.put(each.replica(), new IllegalStateException("it " + text));
-            }
-        }
-        int received = Math.max(0, answers - failures.size());
-        return refusals.isEmpty()
-                ? calls.failures().readTimeout(level, received, answers)
-                : calls.failures().readFailure(level, received, answers, refusals);
     }
 
     @Override
@@ -363,29 +288,30 @@ final class SpreadRows implements RowAccess {
 
     @Override
     public RowCursor statics(int partition) {
-        if (command.kind() != ReadCommand.Kind.SCAN) {
-            return new Cursor(firstOfPartition[partition]);
+        if (ranges instanceof PartitionRanges partitions) {
+            return new Cursor(partitions.indexOfStatics(partition));
         }
         // of the partition in which the scan begins
         byte[] key = command.key().toArray();
         byte[] prefix = Arrays.copyOf(key, RowKeys.partitionLength(key, 0));
-        ByteWriter start = new ByteWriter(prefix.length).writeBytes(prefix);
-        return new Cursor(
-                range(start, STATICS_START, STATICS_END, false),
-                keyspace.of(RowKeys.token(key, 0)));
+        return new Cursor(PartitionRanges.statics(prefix), keyspace.of(RowKeys.token(key, 0)));
     }
 
     @Override
     public RowCursor range(int partition, int range) {
-        int count = command.positions(partition).size();
-        int place = command.reversed() ? count - 1 - range : range;
-        return new Cursor(firstOfPartition[partition + 1] - count + place);
+        if (!(ranges instanceof PartitionRanges partitions)) {
+            throw new IllegalStateException("The command does not read partitions by their keys");
+        }
+        return new Cursor(partitions.indexOf(partition, range));
     }
 
     @Override
     public RowCursor scan() {
+        if (ranges.isEmpty()) { // the paging state is past the end of the token range
+            return new MergeCursor().open(new RowCursor[0], 0, false);
+        }
         List<IndexSearch> searches = searches();
-        if (searches.isEmpty() || ranges.isEmpty()) {
+        if (searches.isEmpty()) {
             return new Cursor(0);
         }
         SpreadPlaces places =
@@ -534,7 +460,7 @@ final class SpreadRows implements RowAccess {
         }
 
         private void goToNextRange() {
-            fetched.set(index, null); // nobody comes back to it
+            fetched.remove(index); // nobody comes back to it
             index++;
             while (isSkipping
                     && index + 1 < ranges.size()

@@ -20,6 +20,8 @@
 /// | `WriteRound`        | one write to the replicas of a key                                             |
 /// | `SpreadRows`        | the rows of a command as several replicas have them, merged                    |
 /// | `AskedRows`         | the same for a read that no thread waits for                                   |
+/// | `PartitionRanges`   | the key ranges of a read of partitions by their keys                           |
+/// | `BlockingReadRepair` | writes what a read found missing on replicas, before the read returns         |
 /// | `RangesAhead`       | how many ranges of the ring a scan asks for at a time                          |
 /// | `LateAnswers`       | tells requests that replicas are late                                          |
 /// | `RowRepair`         | what a replica lacks of that                                                   |
