@@ -1381,3 +1381,18 @@ SELECT * FROM ll;
 @ : 1, 2, 2, null
 @ : 1, 3, 2, null
 @ : 1, 4, 2, null
+# A failed condition on static columns shows the key of the first row. Cassandra overlooks rows that only UPDATE wrote.
+CREATE TABLE first_row (k int, c int, s int STATIC, v int, PRIMARY KEY (k, c));
+| CREATED TABLE
+INSERT INTO first_row (k, c, s, v) VALUES (1, 8, 5, 9);
+| done
+INSERT INTO first_row (k, s) VALUES (1, 6) IF NOT EXISTS;
+| [applied] boolean, k int, c int, s int, v int
+| : false, 1, 8, 5, null
+UPDATE first_row SET s = 5, v = 9 WHERE k = 3 AND c = 8;
+| done
+INSERT INTO first_row (k, s) VALUES (3, 6) IF NOT EXISTS;
+| [applied] boolean, k int, c int, s int, v int
+| : false, 3, null, 5, null
+@ [applied] boolean, k int, c int, s int, v int
+@ : false, 3, 8, 5, null

@@ -32,6 +32,11 @@ final class AddToCounter extends ColumnOperation.Simple {
     }
 
     @Override
+    boolean accumulates() {
+        return true;
+    }
+
+    @Override
     void write(Workspace workspace, WriteTimes times, RowWriter row) {
         long sum = 0; // wraps around, as the counter does
         boolean isChanged = false;

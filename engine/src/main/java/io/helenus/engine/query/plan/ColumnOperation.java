@@ -27,6 +27,11 @@ abstract sealed class ColumnOperation {
         return column;
     }
 
+    /// Whether applying it twice adds twice, as with counter increments and list appends.
+    boolean accumulates() {
+        return false;
+    }
+
     /// On a column with a single cell: writes that cell, or nothing if the value is unset.
     abstract static non-sealed class Simple extends ColumnOperation {
         Simple(ColumnSchema column) {
@@ -267,6 +272,11 @@ abstract sealed class ColumnOperation {
         }
 
         @Override
+        boolean accumulates() {
+            return column.type() instanceof ListType;
+        }
+
+        @Override
         void write(Workspace workspace, WriteTimes times, MutationWriter out) {
             Slice slice = workspace.slice;
             value.evaluate(workspace.evaluation, slice);
@@ -287,6 +297,11 @@ abstract sealed class ColumnOperation {
         PrependElements(ColumnSchema column, ValueTerm value) {
             super(column);
             this.value = value;
+        }
+
+        @Override
+        boolean accumulates() {
+            return true;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.helenus.engine.query.plan;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.Slice;
 import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.types.NativeType;
@@ -39,6 +40,8 @@ public final class ModificationPlan {
     private final boolean insert;
     private final List<ColumnOperation.Simple> staticSimple;
     private final List<ColumnOperation.Complex> staticComplex;
+    private final List<ColumnOperation.Simple> accumulatingSimple; // of the static ones
+    private final List<ColumnOperation.Complex> accumulatingComplex;
     private final List<ColumnOperation.Simple> rowSimple;
     private final List<ColumnOperation.Complex> rowComplex;
     private final boolean writesRows;
@@ -67,6 +70,8 @@ public final class ModificationPlan {
         this.insert = insert;
         this.staticSimple = of(ColumnOperation.Simple.class, operations, true);
         this.staticComplex = of(ColumnOperation.Complex.class, operations, true);
+        this.accumulatingSimple = accumulating(staticSimple);
+        this.accumulatingComplex = accumulating(staticComplex);
         this.rowSimple = of(ColumnOperation.Simple.class, operations, false);
         this.rowComplex = of(ColumnOperation.Complex.class, operations, false);
         this.writesRows = writesRows;
@@ -89,6 +94,16 @@ public final class ModificationPlan {
                 .map(kind::cast)
                 .sorted((a, b) -> Integer.compare(a.column().id(), b.column().id()))
                 .toList();
+    }
+
+    /// All operations on those columns to which some operation adds.
+    private static <T extends ColumnOperation> List<T> accumulating(List<T> operations) {
+        List<ColumnSchema> columns =
+                operations.stream()
+                        .filter(ColumnOperation::accumulates)
+                        .map(ColumnOperation::column)
+                        .toList();
+        return operations.stream().filter(each -> columns.contains(each.column())).toList();
     }
 
     /// Whether several of them are about one column.
@@ -275,15 +290,7 @@ public final class ModificationPlan {
         switch (extent) {
             case PARTITION -> out.partitionDeletion(times.timestamp, times.deletionTime);
             case RANGES -> deleteRanges(workspace, times, out);
-            case ROWS -> {
-                if (!staticSimple.isEmpty() || !staticComplex.isEmpty()) {
-                    workspace.position.clear().writeBytes(STATIC_POSITION);
-                    writeRow(workspace, times, staticSimple, staticComplex, false, false, out);
-                }
-                if (writesRows) {
-                    writeRows(workspace, times, out);
-                }
-            }
+            case ROWS -> writeRows(workspace, times, out);
         }
         IndexedSizes.check(table, out, before);
     }
@@ -326,17 +333,41 @@ public final class ModificationPlan {
 
     private void writeRows(Workspace workspace, WriteTimes times, MutationWriter out) {
         ByteWriter position = workspace.position;
-        if (clustering.isOneRow()) {
-            boolean spelled = writePosition(workspace, position.clear());
-            writeRow(workspace, times, rowSimple, rowComplex, insert, spelled, out);
+        if (!writesRows || clustering.isOneRow()) {
+            writeStatics(workspace, times, staticSimple, staticComplex, out);
+            if (writesRows) {
+                boolean spelled = writePosition(workspace, position.clear());
+                writeRow(workspace, times, rowSimple, rowComplex, insert, spelled, out);
+            }
             return;
         }
-        for (byte[][] values : clustering.rows(workspace.evaluation)) {
+        // As in Cassandra, the whole statement applies once to each row that IN names: an empty
+        // IN writes no static column, and a static counter is incremented for every row.
+        List<byte[][]> rows = clustering.rows(workspace.evaluation);
+        if (!rows.isEmpty()) {
+            writeStatics(workspace, times, staticSimple, staticComplex, out);
+        }
+        for (int i = 1; i < rows.size(); i++) {
+            writeStatics(workspace, times, accumulatingSimple, accumulatingComplex, out);
+        }
+        for (byte[][] values : rows) {
             requireClustering(values.length == 0 || values[0].length > 0);
             workspace.spelling.clear();
             boolean spelled = !clustering.writeRow(values, position.clear(), workspace.spelling);
             position.writeByte(RowKeys.ROW_END);
             writeRow(workspace, times, rowSimple, rowComplex, insert, spelled, out);
+        }
+    }
+
+    private void writeStatics(
+            Workspace workspace,
+            WriteTimes times,
+            List<ColumnOperation.Simple> simple,
+            List<ColumnOperation.Complex> complex,
+            MutationWriter out) {
+        if (!simple.isEmpty() || !complex.isEmpty()) {
+            workspace.position.clear().writeBytes(STATIC_POSITION);
+            writeRow(workspace, times, simple, complex, false, false, out);
         }
     }
 
