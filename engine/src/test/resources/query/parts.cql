@@ -747,3 +747,75 @@ SELECT bo[true] FROM k2;
 SELECT bo[false..false] FROM k2;
 | bo[false..false] frozen<map<boolean, int>>
 | : {false: 0}
+# Computed terms as element keys and slice bounds.
+CREATE TABLE computed (k int PRIMARY KEY, m map<int, int>, s set<int>, f frozen<map<int, text>>, t map<text, int>, n map<frozen<set<int>>, int>, mm map<int, frozen<map<int, int>>>, l list<int>);
+| CREATED TABLE
+INSERT INTO computed (k, m, s, f, t, n, mm, l) VALUES (0, {1: 10, 2: 20, 3: 30}, {1, 2, 3}, {1: 'a', 2: 'b', 3: 'c'}, {'a': 1, 'b': 2, 'c': 3}, {{1, 2}: 1, {2, 3}: 2, {3, 4}: 3}, {1: {1: 1, 2: 2, 3: 3}, 2: {4: 4}}, [1, 2, 3]) USING TIMESTAMP 5;
+| done
+SELECT m[abs(1)..abs(2)], s[abs(-2)..abs(-3)] FROM computed;
+| m[abs(1)..abs(2)] frozen<map<int, int>>, s[abs(-2)..abs(-3)] frozen<set<int>>
+| : {1: 10, 2: 20}, {2, 3}
+SELECT m[abs(2)..] FROM computed;
+| m[abs(2)..] frozen<map<int, int>>
+| : {2: 20, 3: 30}
+SELECT s[..abs(2)] FROM computed;
+| s[..abs(2)] frozen<set<int>>
+| : {1, 2}
+SELECT m[1..abs(2)], s[abs(2)..3] FROM computed;
+| m[1..abs(2)] frozen<map<int, int>>, s[abs(2)..3] frozen<set<int>>
+| : {1: 10, 2: 20}, {2, 3}
+SELECT m[1 + 1..2 + 1], f[3 - 1..4 / 2] FROM computed;
+| m[system."_add"(1, 1)..system."_add"(2, 1)] frozen<map<int, int>>, f[system."_substract"(3, 1)..system."_divide"(4, 2)] frozen<map<int, text>>
+| : {2: 20, 3: 30}, {2: 'b'}
+SELECT m[abs(-2)], s[1 + 2], f[abs(1)] FROM computed;
+| m[abs(-2)] int, s[system."_add"(1, 2)] int, f[abs(1)] text
+| : 20, 3, 'a'
+SELECT t[blob_as_text(0x62)..blob_as_text(text_as_blob('c'))] FROM computed;
+| t[blob_as_text(0x62)..blob_as_text(text_as_blob('c'))] frozen<map<text, int>>
+| : {'b': 2, 'c': 3}
+SELECT mm[abs(1)][abs(2)..abs(3)] FROM computed;
+| mm[abs(1)][abs(2)..abs(3)] frozen<map<int, int>>
+| : {2: 2, 3: 3}
+SELECT m[abs(1)..abs(3)][abs(2)..] FROM computed;
+| m[abs(1)..abs(3)][abs(2)..] frozen<map<int, int>>
+| : {2: 20, 3: 30}
+SELECT writetime(m[abs(2)..abs(3)]), writetime(s[abs(1)]) FROM computed;
+| ! 0000 java.lang.ClassCastException: class org.apache.cassandra.cql3.functions.FunctionCall cannot be cast to class org.apache.cassandra.cql3.Term$Terminal (org.apache.cassandra.cql3.functions.FunctionCall and org.apache.cassandra.cql3.Term$Terminal are in unnamed module of loader 'app')
+@ writetime(m[abs(2)..abs(3)]) frozen<list<bigint>>, writetime(s[abs(1)]) bigint
+@ : [5, 5], 5
+SELECT JSON m[abs(2)..abs(2)] AS x FROM computed;
+| [json] text
+| : '{"x": {"2": 20}}'
+SELECT m[abs((int) ?)..abs((int) ?)] FROM computed;
+? -2, -3
+| m[abs((int)?)..abs((int)?)] frozen<map<int, int>>
+| : {2: 20, 3: 30}
+SELECT n[?..?] FROM computed;
+? raw(0x0000000200000004000000030000000400000002), raw(0x0000000200000004000000040000000400000003)
+| n[?..?] frozen<map<frozen<set<int>>, int>>
+| : {{2, 3}: 2, {3, 4}: 3}
+SELECT n[{1 + 1, 3}..] FROM computed;
+| n[{system."_add"(1, 1), 3}..] frozen<map<frozen<set<int>>, int>>
+| : {{2, 3}: 2, {3, 4}: 3}
+SELECT m[?..1 + 1] FROM computed;
+? unset
+| m[?..system."_add"(1, 1)] frozen<map<int, int>>
+| : {1: 10, 2: 20}
+? null
+| ! 2200 Invalid null value for slice selection on m
+UPDATE computed SET m[abs(-4)] = abs(-40), l[abs(-1)] = 1 + 6, t[blob_as_text(0x64)] = 2 * 2 WHERE k = 0;
+| done
+DELETE m[2 - 1], l[abs(0)], s[abs(-3)] FROM computed WHERE k = 0;
+| done
+SELECT m, s, l, t FROM computed;
+| m frozen<map<int, int>>, s frozen<set<int>>, l frozen<list<int>>, t frozen<map<text, int>>
+| : {2: 20, 3: 30, 4: 40}, {1, 2}, [7, 3], {'a': 1, 'b': 2, 'c': 3, 'd': 4}
+SELECT k FROM computed WHERE m[abs(-2)] = abs(-20) ALLOW FILTERING;
+| k int
+| : 0
+UPDATE computed SET s = {} WHERE k = 0 IF m[abs(-2)] = abs(-21);
+| [applied] boolean, m frozen<map<int, int>>
+| : false, {2: 20, 3: 30, 4: 40}
+UPDATE computed SET s = {} WHERE k = 0 IF m[abs(-2)] = abs(-20) AND l[1 - 1] = abs(7);
+| [applied] boolean
+| : true

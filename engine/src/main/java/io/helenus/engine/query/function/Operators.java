@@ -20,7 +20,7 @@ import java.util.Map;
 /// Numbers: the result has the wider of the two types, a floating one if either is: `int + float` is a float,
 /// `bigint + float` a double, `varint + float` a decimal. Whole numbers wrap around. Text is joined, and times
 /// move by durations.
-final class Operators {
+public final class Operators {
     private static final Map<ArithmeticOperator, List<ScalarFunction>> ALL = all();
     private static final List<ScalarFunction> NEGATIONS =
             Numbers.TYPES.stream().map(type -> (ScalarFunction) new Negation(type)).toList();
@@ -99,6 +99,17 @@ final class Operators {
                 Operation operation, Evaluation evaluation, Slice left, Slice right, Slice out);
     }
 
+    /// The name of an operator's function, in Cassandra's spelling.
+    public static String name(ArithmeticOperator operator) {
+        return switch (operator) {
+            case PLUS -> "_add";
+            case MINUS -> "_substract";
+            case TIMES -> "_multiply";
+            case DIVIDE -> "_divide";
+            case MODULO -> "_modulo";
+        };
+    }
+
     private record Operation(
             ArithmeticOperator operator,
             NativeType left,
@@ -108,13 +119,7 @@ final class Operators {
             implements ScalarFunction {
         @Override
         public String name() {
-            return switch (operator) {
-                case PLUS -> "_add";
-                case MINUS -> "_substract";
-                case TIMES -> "_multiply";
-                case DIVIDE -> "_divide";
-                case MODULO -> "_modulo";
-            };
+            return Operators.name(operator);
         }
 
         @Override

@@ -199,6 +199,9 @@ abstract class PartOfValue extends Selector {
 
     /// `value[from..to]` of a map or set: with both ends, which may be left out.
     static final class Range extends ByKey {
+        /// Instead of the offset of a bound that is left out or unset.
+        private static final int OPEN = -1;
+
         private final @Nullable ValueTerm from;
         private final @Nullable ValueTerm to;
 
@@ -223,11 +226,13 @@ abstract class PartOfValue extends Selector {
         /// @return the number of its first element in the upper half, of the one behind its last in the lower half
         private long find(RowValues row, Slice out) {
             Evaluation evaluation = row.evaluation();
-            int fromAt = evaluation.arena().length();
-            boolean hasFrom = encodeEnd(from, evaluation, out);
-            int toAt = evaluation.arena().length();
-            boolean hasTo = encodeEnd(to, evaluation, out);
+            // A computed bound leaves its own value in the arena, before its encoded key.
+            int fromAt = encodeEnd(from, evaluation, out);
+            int fromEnd = evaluation.arena().length();
+            int toAt = encodeEnd(to, evaluation, out);
             int toEnd = evaluation.arena().length();
+            boolean hasFrom = fromAt != OPEN;
+            boolean hasTo = toAt != OPEN;
             of.evaluate(row, out);
             if (!out.hasBytes()) {
                 return 0;
@@ -241,7 +246,7 @@ abstract class PartOfValue extends Selector {
             for (; elements.next(); at++) {
                 int start = elements.offset() - Integer.BYTES;
                 boolean before =
-                        hasFrom && end == 0 && compare(elements, evaluation, fromAt, toAt) < 0;
+                        hasFrom && end == 0 && compare(elements, evaluation, fromAt, fromEnd) < 0;
                 if (!before && hasTo && compare(elements, evaluation, toAt, toEnd) > 0) {
                     break;
                 }
@@ -292,13 +297,13 @@ abstract class PartOfValue extends Selector {
             return !out.isUnset();
         }
 
-        /// Puts an end into the arena, if there is one.
-        private boolean encodeEnd(@Nullable ValueTerm end, Evaluation evaluation, Slice scratch) {
-            if (!isEnd(end, evaluation, scratch)) {
-                return false;
-            }
-            int _ = encode(evaluation, scratch.array(), scratch.offset(), scratch.length());
-            return true;
+        /// Appends the key of a bound to the arena.
+        ///
+        /// @return its offset, or [#OPEN]
+        private int encodeEnd(@Nullable ValueTerm end, Evaluation evaluation, Slice scratch) {
+            return isEnd(end, evaluation, scratch)
+                    ? encode(evaluation, scratch.array(), scratch.offset(), scratch.length())
+                    : OPEN;
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.query.function.Operators;
+import java.util.function.Function;
 import io.helenus.cql.CqlFormatter;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
@@ -256,13 +258,13 @@ final class SelectorBinder {
             case Term.CellInfo(var kind, var of) ->
                     kind.name().toLowerCase(Locale.ROOT) + "(" + name(of) + ")";
             case Term.Field(var of, var field) -> name(of) + "." + field.text();
-            case Term.Element(var of, var key) -> name(of) + "[" + name(key) + "]";
+            case Term.Element(var of, var key) -> name(of) + "[" + keyName(key) + "]";
             case Term.Slice(var of, var from, var to) ->
                     "%s[%s..%s]"
                             .formatted(
                                     name(of),
-                                    from == null ? "" : name(from),
-                                    to == null ? "" : name(to));
+                                    from == null ? "" : keyName(from),
+                                    to == null ? "" : keyName(to));
             case Term.FunctionCall call when userFunction(call) != null ->
                     userFunction(call)
                             + call.arguments().stream()
@@ -287,22 +289,45 @@ final class SelectorBinder {
                     needlessCasts.contains(cast)
                             ? name(cast.term())
                             : "cast(" + name(cast.term()) + " as " + cast.type().cqlName() + ")";
+            case Term.Arithmetic(var left, var operator, var right) ->
+                    "%s %s %s".formatted(name(left), operator.symbol(), name(right));
+            case Term.Negation(var of) -> "-" + name(of);
+            default -> valueName(term, this::name);
+        };
+    }
+
+    /// How an element key or a slice bound appears in a column's name. As in Cassandra, a function is named as it was
+    /// written, and an operator by its function.
+    private String keyName(Term term) {
+        return switch (term) {
+            case Term.FunctionCall(var function, var arguments) ->
+                    (function.keyspace() == null ? "" : function.keyspace().text() + ".")
+                            + function.name().text()
+                            + names(arguments, this::keyName, "(", ")");
+            case Term.Arithmetic(var left, var operator, var right) ->
+                    "system.\"%s\"(%s, %s)"
+                            .formatted(Operators.name(operator), keyName(left), keyName(right));
+            case Term.Negation(var of) -> "system.\"_negate\"(%s)".formatted(keyName(of));
+            default -> valueName(term, this::keyName);
+        };
+    }
+
+    /// @param part names the terms within it
+    private String valueName(Term term, Function<Term, String> part) {
+        return switch (term) {
             case Term.TypeHint(var type, var of) ->
-                    "(" + CqlFormatter.format(qualified(type)) + ")" + name(of);
+                    "(" + CqlFormatter.format(qualified(type)) + ")" + part.apply(of);
             case Term.Literal literal ->
                     literal.kind() == Term.Kind.STRING
                             ? "'" + literal.text() + "'"
                             : literal.text();
-            case Term.Arithmetic(var left, var operator, var right) ->
-                    "%s %s %s".formatted(name(left), operator.symbol(), name(right));
-            case Term.Negation(var of) -> "-" + name(of);
             case Term.BindMarker _ -> "?";
-            case Term.TupleLiteral(var elements) -> names(elements, "(", ")");
-            case Term.ListLiteral(var elements) -> names(elements, "[", "]");
-            case Term.SetLiteral(var elements) -> names(elements, "{", "}");
+            case Term.TupleLiteral(var elements) -> names(elements, part, "(", ")");
+            case Term.ListLiteral(var elements) -> names(elements, part, "[", "]");
+            case Term.SetLiteral(var elements) -> names(elements, part, "{", "}");
             case Term.MapLiteral(var entries) ->
                     entries.stream()
-                            .map(entry -> name(entry.key()) + ": " + name(entry.value()))
+                            .map(entry -> part.apply(entry.key()) + ": " + part.apply(entry.value()))
                             .collect(Collectors.joining(", ", "{", "}"));
             default -> CqlFormatter.format(term);
         };
@@ -314,8 +339,8 @@ final class SelectorBinder {
         return known == null ? binder.functions().onlyOfUser(call) : known;
     }
 
-    private String names(List<Term> terms, String before, String after) {
-        return terms.stream().map(this::name).collect(Collectors.joining(", ", before, after));
+    private static String names(List<Term> terms, Function<Term, String> name, String before, String after) {
+        return terms.stream().map(name).collect(Collectors.joining(", ", before, after));
     }
 
     /// With the keyspace of user types.
