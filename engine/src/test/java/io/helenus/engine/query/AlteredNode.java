@@ -5,78 +5,47 @@ import static java.util.Objects.requireNonNull;
 import io.helenus.cql.StatementSplitter;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.json.Json;
+import io.helenus.engine.query.cluster.EmbeddedCluster;
+import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.storage.Followers;
 import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 
-/// An embedded node that a test flushes, compacts and restarts, whose tables it saves and brings back, and
-/// whose clock it sets.
+/// An embedded node, or a cluster of them, that a test flushes, compacts and restarts, whose tables it saves and brings
+/// back, and whose clock it sets.
 final class AlteredNode implements AutoCloseable {
     private static final String KEYSPACE = "altered";
 
-    private final Path directory;
-    private long seconds = 1_700_000_000;
-    private Helenus node;
+    private final EmbeddedCluster cluster;
     private LocalNode client;
-    private int snapshots;
 
-    private final Clock clock =
-            new Clock() {
-                @Override
-                public ZoneId getZone() {
-                    return ZoneOffset.UTC;
-                }
+    /// The directories of a snapshot on all nodes, by that of the first node.
+    private final Map<Path, List<Path>> snapshots = new HashMap<>();
 
-                @Override
-                public Clock withZone(ZoneId zone) {
-                    return this;
-                }
-
-                @Override
-                public Instant instant() {
-                    return Instant.ofEpochSecond(seconds);
-                }
-            };
-
+    /// A single node of its own.
     AlteredNode(Path directory) throws IOException {
-        this.directory = directory;
-        node = start();
-        client = new LocalNode(node);
-        for (String statement : begin()) {
-            Answer _ = client.query(statement);
-        }
+        this(EmbeddedCluster.single(directory), Layout.SINGLE_NODE);
     }
 
-    static List<String> begin() {
+    /// Replaces its keyspace in a running cluster.
+    AlteredNode(EmbeddedCluster cluster, Layout layout) {
+        this.cluster = cluster;
+        client = new LocalNode(cluster, layout);
+        begin(layout).forEach(client::run);
+    }
+
+    static List<String> begin(Layout layout) {
         return List.of(
                 "DROP KEYSPACE IF EXISTS " + KEYSPACE,
-                "CREATE KEYSPACE %s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}"
-                        .formatted(KEYSPACE),
+                "CREATE KEYSPACE %s WITH replication = %s"
+                        .formatted(KEYSPACE, layout.replication()),
                 "USE " + KEYSPACE);
-    }
-
-    private Helenus start() throws IOException {
-        return Helenus.embedded()
-                .dataDirectory(directory)
-                .clock(clock)
-                .set("auto_snapshot", "false")
-                .set("start_admin", "true")
-                .set("admin_port", "0")
-                .start();
     }
 
     LocalNode client() {
@@ -84,59 +53,86 @@ final class AlteredNode implements AutoCloseable {
     }
 
     long seconds() {
-        return seconds;
+        return cluster.seconds();
     }
 
     void pass(int more) {
-        seconds += more;
+        cluster.advanceClock(more);
     }
 
-    /// Takes a second, as no node starts twice at the same moment.
+    /// Restarts the first node, which takes a second of the clock.
     void restart() throws IOException {
-        node.close();
-        pass(1);
-        node = start();
-        client = new LocalNode(node);
-        Answer _ = client.query("USE " + KEYSPACE);
+        cluster.awaitViews();
+        cluster.restart(0);
+        client = client.reconnect();
+        client.run("USE " + KEYSPACE);
     }
 
     private TableStore store(String table) {
+        return store(cluster.nodes().getFirst(), table);
+    }
+
+    private static TableStore store(Helenus node, String table) {
         return node.storage().tables().stream()
+                .filter(store -> store.name().keyspace().equals(KEYSPACE))
                 .filter(store -> store.name().table().equals(table))
                 .findFirst()
                 .orElseThrow();
     }
 
     void flush(String table) {
-        store(table).flush().join();
+        cluster.nodes().forEach(node -> store(node, table).flush().join());
     }
 
     void compact(String table) {
         flush(table);
-        Json.Members _ =
-                post(
-                        "/v1/compact",
-                        "{\"keyspace\":\"%s\",\"tables\":[\"%s\"]}".formatted(KEYSPACE, table));
+        String body = "{\"keyspace\":\"%s\",\"tables\":[\"%s\"]}".formatted(KEYSPACE, table);
+        for (Helenus node : cluster.nodes()) {
+            Json.Members _ = EmbeddedCluster.request(node, "/v1/compact", body);
+        }
     }
 
-    /// @return the directory with the files
+    /// Takes a snapshot on every node.
+    ///
+    /// @return the directory with the first node's files
     Path save(String table) throws IOException {
         flush(table);
-        return store(table).snapshot("s" + snapshots++, null);
+        List<Path> directories = new ArrayList<>();
+        for (Helenus node : cluster.nodes()) {
+            directories.add(store(node, table).snapshot("s" + snapshots.size(), null));
+        }
+        snapshots.put(directories.getFirst(), directories);
+        return directories.getFirst();
     }
 
+    /// Whether the snapshot has an SSTable on any node.
     boolean hasFiles(Path saved) throws IOException {
-        try (var files = Files.list(saved)) {
+        for (Path directory : requireNonNull(snapshots.get(saved))) {
+            if (hasSSTables(directory)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasSSTables(Path directory) throws IOException {
+        try (var files = Files.list(directory)) {
             return files.anyMatch(file -> file.toString().endsWith(".sst"));
         }
     }
 
-    /// Takes the files of a snapshot in.
-    void bringBack(String table, Path saved) {
-        post(
-                "/v1/import",
-                "{\"keyspace\":\"%s\",\"table\":\"%s\",\"directories\":[\"%s\"],\"copy\":true}"
-                        .formatted(KEYSPACE, table, saved));
+    /// Imports each node's files of a snapshot into that node.
+    void bringBack(String table, Path saved) throws IOException {
+        List<Path> directories = requireNonNull(snapshots.get(saved));
+        for (int i = 0; i < directories.size(); i++) {
+            if (hasSSTables(directories.get(i))) {
+                EmbeddedCluster.request(
+                        cluster.nodes().get(i),
+                        "/v1/import",
+                        "{\"keyspace\":\"%s\",\"table\":\"%s\",\"directories\":[\"%s\"],\"copy\":true}"
+                                .formatted(KEYSPACE, table, directories.get(i)));
+            }
+        }
     }
 
     /// Drops a table and makes it again of a snapshot alone.
@@ -147,9 +143,7 @@ final class AlteredNode implements AutoCloseable {
                 .statements()
                 .forEach(statement -> made.add(statement.text()));
         made.forEach(client::run);
-        if (hasFiles(saved)) {
-            bringBack(table, saved);
-        }
+        bringBack(table, saved);
     }
 
     /// Rows in files, there or not.
@@ -176,47 +170,15 @@ final class AlteredNode implements AutoCloseable {
 
     /// What an operator is told who compares a materialized view with its table.
     Json.Members checkView(String view, boolean repairs) {
-        return post(
+        return EmbeddedCluster.request(
+                cluster.nodes().getFirst(),
                 "/v1/views/check",
                 "{\"keyspace\":\"%s\",\"view\":\"%s\",\"repair\":%s}"
                         .formatted(KEYSPACE, view, repairs));
     }
 
-    private Json.Members post(String path, String body) {
-        InetSocketAddress address = node.adminAddress().orElseThrow();
-        try {
-            HttpURLConnection connection =
-                    (HttpURLConnection)
-                            URI.create(
-                                            "http://%s:%d%s"
-                                                    .formatted(
-                                                            address.getAddress().getHostAddress(),
-                                                            address.getPort(),
-                                                            path))
-                                    .toURL()
-                                    .openConnection();
-            connection.setRequestMethod("POST");
-            connection.setDoOutput(true);
-            connection.setRequestProperty("Content-Type", "application/json");
-            try (var out = connection.getOutputStream()) {
-                out.write(body.getBytes(StandardCharsets.UTF_8));
-            }
-            boolean done = connection.getResponseCode() == HttpURLConnection.HTTP_OK;
-            try (var in = done ? connection.getInputStream() : connection.getErrorStream()) {
-                String answer = new String(in.readAllBytes(), StandardCharsets.UTF_8);
-                Json.Members members = (Json.Members) Json.parse(answer);
-                if (!done || answer.toLowerCase(Locale.ROOT).contains("\"failed\":{\"")) {
-                    throw new AssertionError(path + ": " + members.text());
-                }
-                return members;
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
     @Override
     public void close() {
-        node.close();
+        cluster.close();
     }
 }

@@ -2,6 +2,7 @@ package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.query.cluster.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +45,7 @@ class AlteredTableTest {
     void answersAsCassandra() throws IOException {
         String[] address = System.getProperty("helenus.peer").split(":");
         try (PeerConnection peer = new PeerConnection(address[0], Integer.parseInt(address[1]))) {
-            for (String statement : AlteredNode.begin()) {
+            for (String statement : AlteredNode.begin(Layout.SINGLE_NODE)) {
                 Answer _ = peer.query(statement);
             }
             tell(Long.getLong("helenus.altered.seed", 1), stories(STORIES), peer);
@@ -57,16 +58,21 @@ class AlteredTableTest {
 
     private void tell(long first, int stories, @Nullable PeerConnection peer) throws IOException {
         try (AlteredNode node = new AlteredNode(directory)) {
-            for (int i = 0; i < stories; i++) {
-                told.clear();
-                try {
-                    tell(first + i, i, node, peer);
-                } catch (AssertionError | RuntimeException e) {
-                    throw new AssertionError(
-                            "-Dhelenus.altered.seed=%d%n%s"
-                                    .formatted(first + i, String.join(";\n", told)),
-                            e);
-                }
+            tell(node, first, stories, peer);
+        }
+    }
+
+    void tell(AlteredNode node, long first, int stories, @Nullable PeerConnection peer)
+            throws IOException {
+        for (int i = 0; i < stories; i++) {
+            told.clear();
+            try {
+                tell(first + i, i, node, peer);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(
+                        "-Dhelenus.altered.seed=%d%n%s"
+                                .formatted(first + i, String.join(";\n", told)),
+                        e);
             }
         }
         System.out.println("Altered tables: " + statements + " statements");

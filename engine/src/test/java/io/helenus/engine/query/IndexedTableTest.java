@@ -84,20 +84,25 @@ class IndexedTableTest {
 
     private void tell(long first, int usually) throws IOException {
         try (AlteredNode node = new AlteredNode(directory)) {
-            for (int i = 0; i < Integer.getInteger("helenus.indexed.stories", usually); i++) {
-                told.clear();
-                random = new Random(first + i);
-                try {
-                    tell(node);
-                } catch (AssertionError | RuntimeException e) {
-                    throw new AssertionError(
-                            "-Dhelenus.indexed.seed=%d%n%s"
-                                    .formatted(first + i, String.join(";\n", told)),
-                            e);
-                }
-            }
+            tell(node, first, Integer.getInteger("helenus.indexed.stories", usually));
         }
         assertThat(found).isGreaterThan(100); // rows: else it would say little
+    }
+
+    void tell(AlteredNode node, long first, int stories) throws IOException {
+        for (int i = 0; i < stories; i++) {
+            told.clear();
+            random = new Random(first + i);
+            try {
+                tell(node);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(
+                        "-Dhelenus.indexed.seed=%d%n%s"
+                                .formatted(first + i, String.join(";\n", told)),
+                        e);
+            }
+        }
+        assertThat(found).isPositive();
     }
 
     private void tell(AlteredNode node) throws IOException {

@@ -3,10 +3,12 @@ package io.helenus.engine.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
-import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.AskedRows;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.query.cluster.EmbeddedCluster;
+import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultReader;
 import io.helenus.engine.storage.TableStore;
@@ -14,6 +16,8 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
@@ -24,15 +28,40 @@ final class LocalNode {
     private static final int VERSION = 4;
 
     private final Helenus node;
+    private final @Nullable EmbeddedCluster cluster;
+    private final Layout layout;
     private final ClientState client = new ClientState("test");
     private final Request request = new Request();
     private boolean neededIo;
+    private boolean hasViews;
+    private boolean hasWritten; // since the last read
 
     /// Of what was done later.
     private volatile List<String> warnings = List.of();
 
     LocalNode(Helenus node) {
         this.node = node;
+        cluster = null;
+        layout = Layout.SINGLE_NODE;
+    }
+
+    /// A client of the layout's coordinator.
+    LocalNode(EmbeddedCluster cluster, Layout layout) {
+        node = cluster.nodes().get(layout.coordinator());
+        this.cluster = cluster;
+        this.layout = layout;
+    }
+
+    Layout layout() {
+        return layout;
+    }
+
+    /// A client of the same nodes after a restart, without a current keyspace.
+    LocalNode reconnect() {
+        LocalNode next = new LocalNode(Objects.requireNonNull(cluster), layout);
+        next.hasViews = hasViews;
+        next.hasWritten = hasWritten;
+        return next;
     }
 
     void flushAll() {
@@ -47,9 +76,17 @@ final class LocalNode {
         Outcome run(ByteWriter body, boolean ioAllowed, Completion later);
     }
 
-    private Request start(int pageSize, byte @Nullable [] pagingState) {
+    /// On a cluster views are eventually consistent, so a read waits for the view updates of earlier writes.
+    private Request start(String text, int pageSize, byte @Nullable [] pagingState) {
+        String upper = text.strip().toUpperCase(Locale.ROOT);
+        boolean isRead = upper.startsWith("SELECT");
+        hasViews |= upper.contains("MATERIALIZED VIEW");
+        if (isRead && hasViews && hasWritten && cluster != null) {
+            cluster.awaitViews();
+        }
+        hasWritten = !isRead;
         request.reset(VERSION, client);
-        request.consistency = ConsistencyLevel.LOCAL_ONE;
+        request.consistency = isRead ? layout.reads() : layout.writes();
         request.pageSize = pageSize;
         request.pagingState = pagingState;
         return request;
@@ -74,8 +111,13 @@ final class LocalNode {
                     };
             warnings = List.of();
             Outcome outcome = call.run(body, false, completion);
+            if (outcome == Outcome.ASKED) {
+                awaitReplicas(Objects.requireNonNull(request.asked));
+                outcome = call.run(body.clear(), false, completion);
+            }
             neededIo = outcome == Outcome.NEEDS_IO;
             if (neededIo) {
+                request.asked = null;
                 body.clear();
                 outcome = call.run(body, true, completion);
             }
@@ -92,6 +134,12 @@ final class LocalNode {
             }
             throw e;
         }
+    }
+
+    private static void awaitReplicas(AskedRows asked) {
+        CompletableFuture<Boolean> responded = new CompletableFuture<>();
+        asked.whenAnswered(() -> responded.complete(true));
+        responded.join();
     }
 
     private static Answer error(CqlException e) {
@@ -120,7 +168,7 @@ final class LocalNode {
     }
 
     Answer query(String text, int pageSize, byte @Nullable [] pagingState) {
-        Request options = start(pageSize, pagingState);
+        Request options = start(text, pageSize, pagingState);
         options.values.reset(new byte[0]);
         return run((body, ioAllowed, later) ->
                 node.requests().query(text, options, body, ioAllowed, later));
@@ -130,7 +178,7 @@ final class LocalNode {
         ByteWriter body = new ByteWriter();
         RequestHandler.Prepared prepared;
         try {
-            prepared = node.requests().prepare(text, start(0, null), body);
+            prepared = node.requests().prepare(text, start(text, 0, null), body);
         } catch (CqlException e) {
             return error(e);
         }
@@ -139,7 +187,7 @@ final class LocalNode {
         List<CqlType> types = new ArrayList<>();
         reader.markers((_, type) -> types.add(type));
         List<BindText.Value> bound = values.isEmpty() ? List.of() : BindText.parse(values, types);
-        Request options = start(pageSize, pagingState);
+        Request options = start(text, pageSize, pagingState);
         ByteWriter bytes = new ByteWriter();
         for (BindText.Value value : bound) {
             if (value.bytes() != null) {

@@ -72,13 +72,17 @@ class NearestRowsTest {
 
     private void tell(long first, int stories) throws IOException {
         try (AlteredNode node = new AlteredNode(directory)) {
-            for (int i = 0; i < stories; i++) {
-                random = new Random(first + i);
-                try {
-                    tell(node);
-                } catch (AssertionError | RuntimeException e) {
-                    throw new AssertionError("-Dhelenus.nearest.seed=" + (first + i), e);
-                }
+            tell(node, first, stories);
+        }
+    }
+
+    void tell(AlteredNode node, long first, int stories) throws IOException {
+        for (int i = 0; i < stories; i++) {
+            random = new Random(first + i);
+            try {
+                tell(node);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("-Dhelenus.nearest.seed=" + (first + i), e);
             }
         }
         assertThat(missed).as("of %d", wanted).isLessThan(wanted / 100);

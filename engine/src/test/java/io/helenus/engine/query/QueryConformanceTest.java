@@ -3,6 +3,7 @@ package io.helenus.engine.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.query.cluster.Layout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,10 +89,14 @@ class QueryConformanceTest {
 
     /// What differs, for people.
     static List<String> replay(Script script, LocalNode node, boolean flush) {
-        ScriptRecorder.setUp(script).forEach(node::run);
+        ScriptRecorder.setUp(script, node.layout()).forEach(node::run);
         List<String> differences = new ArrayList<>();
         for (Script.Step step : script.steps) {
             Answer answer = answer(step, node, 0, null);
+            if (!node.layout().equals(Layout.SINGLE_NODE) && showsTopology(step)) {
+                assertThat(answer.lines().getFirst()).isEqualTo(step.expected().getFirst());
+                continue;
+            }
             if (script.tellsWarnings()) {
                 compare(step, "", answer.with(node.warnings()).lines(), differences);
                 continue;
@@ -117,6 +122,14 @@ class QueryConformanceTest {
             }
         }
         return differences;
+    }
+
+    /// Whether the recorded result has the replication of the script's keyspace, or the number of nodes.
+    private static boolean showsTopology(Script.Step step) {
+        return step.expected().stream()
+                .anyMatch(line ->
+                        line.contains("'CREATE KEYSPACE ")
+                                || line.contains("higher than the number of nodes"));
     }
 
     /// The nearest rows come all at once.

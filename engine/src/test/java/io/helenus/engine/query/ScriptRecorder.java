@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.query.cluster.Layout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -13,12 +14,12 @@ final class ScriptRecorder {
         return "conform_" + script.name;
     }
 
-    static List<String> setUp(Script script) {
+    static List<String> setUp(Script script, Layout layout) {
         String keyspace = keyspaceOf(script);
         return List.of(
                 "DROP KEYSPACE IF EXISTS " + keyspace,
-                "CREATE KEYSPACE %s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}"
-                        .formatted(keyspace),
+                "CREATE KEYSPACE %s WITH replication = %s"
+                        .formatted(keyspace, layout.replication()),
                 "USE " + keyspace);
     }
 
@@ -28,7 +29,7 @@ final class ScriptRecorder {
             Path file = Path.of(arguments[i]);
             Script script = Script.read(file);
             try (PeerConnection peer = new PeerConnection(arguments[0], port)) {
-                for (String statement : setUp(script)) {
+                for (String statement : setUp(script, Layout.SINGLE_NODE)) {
                     Answer _ = peer.query(statement);
                 }
                 for (Script.Step step : script.steps) {

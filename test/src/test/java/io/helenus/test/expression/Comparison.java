@@ -99,6 +99,15 @@ final class Comparison {
                 && ours.columns().equals(peers.columns());
     }
 
+    /// Whether two Helenus servers returned the same rows or the same error, other than a server error.
+    static boolean isIdentical(Answer one, Answer other) {
+        return one.errorCode() != Answer.SERVER_ERROR
+                && one.errorCode() == other.errorCode()
+                && one.error().equals(other.error())
+                && one.columns().equals(other.columns())
+                && plain(one.rows()).equals(plain(other.rows()));
+    }
+
     /// In GROUP BY, Cassandra gives `floor` what a column is masked with.
     static boolean isGroupedByMask(List<Question> questions, int index) {
         String cql = questions.get(index).cql();

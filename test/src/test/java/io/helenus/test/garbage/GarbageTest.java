@@ -122,14 +122,18 @@ final class GarbageTest {
 
     @Test
     void randomBytesEndTheConnection() throws IOException {
-        Random random = new Random(20_260_101);
+        sendRandomBytes(address(), 20_260_101);
+    }
+
+    static void sendRandomBytes(InetSocketAddress address, long seed) throws IOException {
+        Random random = new Random(seed);
         for (int i = 0; i < 300; i++) {
             byte[] bytes = new byte[1 + random.nextInt(4_000)];
             random.nextBytes(bytes);
             if (i % 3 == 0) {
                 bytes[0] = (byte) (3 + i % 9 / 3); // a version that is spoken: goes further
             }
-            try (RawClient client = new RawClient(address())) {
+            try (RawClient client = new RawClient(address)) {
                 if (i % 2 == 0) {
                     client.send(RawClient.startup());
                 }
@@ -141,16 +145,20 @@ final class GarbageTest {
 
     @Test
     void framesCutAnywhereEndTheConnection() throws IOException {
+        sendCutFrames(address());
+    }
+
+    static void sendCutFrames(InetSocketAddress address) throws IOException {
         byte[] startup = RawClient.startup();
         byte[] query = RawClient.frame(4, RawClient.QUERY, 1_000, new byte[300]);
         for (int cut = 0; cut < startup.length; cut++) {
-            try (RawClient client = new RawClient(address())) {
+            try (RawClient client = new RawClient(address)) {
                 client.send(Arrays.copyOf(startup, cut));
                 client.finish();
             }
         }
         for (int cut = 0; cut < query.length; cut += 7) {
-            try (RawClient client = new RawClient(address())) {
+            try (RawClient client = new RawClient(address)) {
                 client.send(startup);
                 assertThat(client.receive()).isNotNull();
                 client.send(Arrays.copyOf(query, cut));

@@ -38,27 +38,27 @@ final class MistakenInputTest {
         try (TestNode node = TestNode.start(directory)) {
             for (Path script : scripts) {
                 for (int seed = 0; seed < seeds; seed++) {
-                    ask(node, new MistakenStatements(seed, script), failed);
+                    try (Server server = new Server(node.address())) {
+                        ask(server, new MistakenStatements(seed, script), failed);
+                    }
                 }
             }
         }
         assertThat(failed).isEmpty();
     }
 
-    private static void ask(TestNode node, MistakenStatements statements, List<String> failed)
+    static void ask(Server server, MistakenStatements statements, List<String> failed)
             throws IOException {
-        try (Server server = new Server(node.address())) {
-            server.createKeyspace("mistakes");
-            server.ask(new Question("USE mistakes"));
-            for (Question definition : statements.definitions()) {
-                server.ask(definition);
-            }
-            for (int i = 0; i < STATEMENTS; i++) {
-                Question question = statements.next();
-                Answer answer = server.ask(question);
-                if (answer.errorCode() == Answer.SERVER_ERROR) {
-                    failed.add("%s: %s".formatted(question, answer));
-                }
+        server.createKeyspace("mistakes");
+        server.ask(new Question("USE mistakes"));
+        for (Question definition : statements.definitions()) {
+            server.ask(definition);
+        }
+        for (int i = 0; i < STATEMENTS; i++) {
+            Question question = statements.next();
+            Answer answer = server.ask(question);
+            if (answer.errorCode() == Answer.SERVER_ERROR) {
+                failed.add("%s: %s".formatted(question, answer));
             }
         }
     }

@@ -1,17 +1,29 @@
 package io.helenus.test.peer;
 
+import io.helenus.engine.Helenus;
 import io.helenus.engine.json.Json;
 import io.helenus.test.node.Administration;
 import java.io.IOException;
 import java.util.List;
 
-/// A Helenus, by its endpoint for administration.
+/// The nodes of a Helenus cluster, by their admin endpoints.
 final class HelenusUpkeep implements Server.Upkeep {
-    private final Administration administration;
+    private final List<Administration> nodes;
 
-    /// @param address host and port
+    /// @param address host and port of a node that is alone
     HelenusUpkeep(String address) {
-        administration = new Administration(address);
+        this(List.of(new Administration(address)));
+    }
+
+    private HelenusUpkeep(List<Administration> nodes) {
+        this.nodes = nodes;
+    }
+
+    static HelenusUpkeep of(List<Helenus> nodes) {
+        return new HelenusUpkeep(
+                nodes.stream()
+                        .map(node -> new Administration(node.adminAddress().orElseThrow()))
+                        .toList());
     }
 
     @Override
@@ -25,10 +37,11 @@ final class HelenusUpkeep implements Server.Upkeep {
     }
 
     private void post(String path, String keyspace, String table) throws IOException {
-        Json.Members _ =
-                administration.post(
-                        path,
-                        Json.object().put("keyspace", keyspace).putTexts("tables", List.of(table)));
+        Json.Members body =
+                Json.object().put("keyspace", keyspace).putTexts("tables", List.of(table));
+        for (Administration node : nodes) {
+            Json.Members _ = node.post(path, body);
+        }
     }
 
     @Override

@@ -1,14 +1,18 @@
 package io.helenus.test.peer;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.cql.ColumnDefinition;
 import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.protocol.internal.util.Bytes;
+import io.helenus.test.node.Layout;
 import io.helenus.test.node.PatientDriver;
+import io.helenus.test.node.QueryCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -19,6 +23,8 @@ final class Server implements AutoCloseable {
     private final String name;
     private final CqlSession session;
     private final Upkeep upkeep;
+    private final Layout layout;
+    private final Node coordinator;
 
     /// What has to be asked for at the server's side door.
     interface Upkeep extends AutoCloseable {
@@ -63,7 +69,14 @@ final class Server implements AutoCloseable {
         }
     }
 
+    /// A server that is alone.
     Server(String name, InetSocketAddress address, Upkeep upkeep) {
+        this(name, address, Layout.SINGLE_NODE, upkeep);
+    }
+
+    /// @param address of the layout's coordinator
+    Server(String name, InetSocketAddress address, Layout layout, Upkeep upkeep) {
+        this.layout = layout;
         this.name = name;
         this.upkeep = upkeep;
         session =
@@ -73,6 +86,9 @@ final class Server implements AutoCloseable {
                                         .withString(
                                                 DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS,
                                                 "BasicLoadBalancingPolicy")
+                                        .withString(
+                                                DefaultDriverOption.LOAD_BALANCING_LOCAL_DATACENTER,
+                                                QueryCluster.dataCenter(layout.coordinator()))
                                         .withString(DefaultDriverOption.PROTOCOL_VERSION, "V5")
                                         .withBoolean(
                                                 DefaultDriverOption.METADATA_SCHEMA_ENABLED, false)
@@ -82,6 +98,16 @@ final class Server implements AutoCloseable {
                                         .withBoolean(
                                                 DefaultDriverOption.REQUEST_LOG_WARNINGS, false))
                         .build();
+        coordinator =
+                session.getMetadata().getNodes().values().stream()
+                        .filter(node -> node.getEndPoint().resolve().equals(address))
+                        .findFirst()
+                        .orElseThrow();
+    }
+
+    /// As in `CREATE KEYSPACE`.
+    String replication() {
+        return layout.replication();
     }
 
     String name() {
@@ -89,7 +115,7 @@ final class Server implements AutoCloseable {
     }
 
     void define(String cql) {
-        session.execute(cql);
+        session.execute(SimpleStatement.newInstance(cql).setNode(coordinator));
     }
 
     /// @param nowSeconds of the clock that it shall believe in
@@ -97,6 +123,9 @@ final class Server implements AutoCloseable {
         SimpleStatement statement =
                 SimpleStatement.newInstance(cql)
                         .setNowInSeconds((int) nowSeconds)
+                        .setNode(coordinator)
+                        .setConsistencyLevel(
+                                DefaultConsistencyLevel.fromCode(layout.levelOf(cql).code()))
                         .setPageSize(pageRows);
         List<String> rows = new ArrayList<>();
         List<String> shown = new ArrayList<>();

@@ -48,9 +48,7 @@ final class Story {
                 server.define("DROP KEYSPACE IF EXISTS " + keyspace);
                 server.define(
                         "CREATE KEYSPACE %s WITH replication = %s"
-                                .formatted(
-                                        keyspace,
-                                        "{'class': 'SimpleStrategy', 'replication_factor': 1}"));
+                                .formatted(keyspace, server.replication()));
                 server.define("CREATE TYPE " + keyspace + ".pair (a int, b text)");
             }
         }

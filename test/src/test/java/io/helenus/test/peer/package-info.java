@@ -1,7 +1,7 @@
 /// Stories told to a Helenus and to an Apache Cassandra 5.0, which must answer alike: random writes and
 /// deletions of every kind, flushed and compacted on both at the same moments, and reads in between.
 ///
-/// A program for `test/peer.sh`, not a part of the build: it needs a Cassandra that runs. A story is
+/// `test/peer.sh` needs a Cassandra that runs; `ClusterStoryTest` compares a cluster with a single node instead. A story is
 /// determined by its seed and its [Subject]. In most stories nothing depends on when they are told: statements
 /// carry their timestamps and, by the protocol's `now_in_seconds`, the time at which they are executed. Some are
 /// executed more than an hour ago, so that what expires or is deleted there is purged by real compactions, and

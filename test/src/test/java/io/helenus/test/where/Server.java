@@ -1,5 +1,7 @@
 package io.helenus.test.where;
 
+import io.helenus.test.node.Layout;
+import io.helenus.test.node.QueryCluster;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -19,18 +21,36 @@ public final class Server implements AutoCloseable {
     private static final int VERSION = 4;
     private static final int STARTUP = 0x01;
     private static final int QUERY = 0x07;
-    private static final int ONE = 0x0001;
     private static final int WITH_VALUES = 0x01;
     private static final int WITH_PAGE_SIZE = 0x04;
     private static final int WITH_PAGING_STATE = 0x08;
     private static final int RESULT = 0x08;
     private static final int UNDER_WAY_MAX = 64;
 
+    /// For the statements on a cluster that set no page size, in turn; 0 turns paging off.
+    private static final int[] PAGE_SIZES = {1, 2, 7, 0};
+
+    private static final String NOT_PAGEABLE = "Cannot page queries with both ORDER BY";
+
+    private final Layout layout;
     private final Socket socket;
     private final DataInputStream in;
     private final DataOutputStream out;
 
+    private int statements;
+
+    /// Connects to a server that is alone.
     public Server(InetSocketAddress address) throws IOException {
+        this(address, Layout.SINGLE_NODE);
+    }
+
+    /// Connects to the layout's coordinator, and reads most results in small pages.
+    public static Server of(QueryCluster cluster, Layout layout) throws IOException {
+        return new Server(cluster.coordinator(layout), layout);
+    }
+
+    private Server(InetSocketAddress address, Layout layout) throws IOException {
+        this.layout = layout;
         socket = new Socket(address.getAddress(), address.getPort());
         socket.setTcpNoDelay(true);
         in = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
@@ -58,14 +78,14 @@ public final class Server implements AutoCloseable {
     }
 
     /// @param after the paging state of the page before, or null for the first one
-    private static byte[] query(int stream, Question question, byte @Nullable [] after)
+    private byte[] query(int stream, Question question, byte @Nullable [] after)
             throws IOException {
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         DataOutputStream parts = new DataOutputStream(body);
         byte[] cql = question.cql().getBytes(StandardCharsets.UTF_8);
         parts.writeInt(cql.length);
         parts.write(cql);
-        parts.writeShort(ONE);
+        parts.writeShort(layout.levelOf(question.cql()).code());
         parts.writeByte(
                 (question.values().isEmpty() ? 0 : WITH_VALUES)
                         | (question.pageSize() == 0 ? 0 : WITH_PAGE_SIZE)
@@ -99,7 +119,8 @@ public final class Server implements AutoCloseable {
                         "DROP KEYSPACE IF EXISTS " + name,
                         "CREATE KEYSPACE "
                                 + name
-                                + " WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}")) {
+                                + " WITH replication = "
+                                + layout.replication())) {
             Answer answer = ask(new Question(cql));
             if (answer.isRefusal()) {
                 throw new IOException(cql + ": " + answer);
@@ -115,6 +136,26 @@ public final class Server implements AutoCloseable {
     ///
     /// @return the answers in that of the questions
     public List<Answer> ask(List<Question> questions) throws IOException {
+        if (layout.equals(Layout.SINGLE_NODE)) {
+            return send(questions);
+        }
+        List<Answer> answers = send(questions.stream().map(this::paged).toList());
+        for (int i = 0; i < answers.size(); i++) {
+            if (answers.get(i).error().startsWith(NOT_PAGEABLE)) {
+                answers.set(i, send(List.of(questions.get(i))).getFirst());
+            }
+        }
+        return answers;
+    }
+
+    private Question paged(Question question) {
+        int pageSize = PAGE_SIZES[statements++ % PAGE_SIZES.length];
+        return question.pageSize() > 0
+                ? question
+                : new Question(question.cql(), question.values(), pageSize);
+    }
+
+    private List<Answer> send(List<Question> questions) throws IOException {
         @Nullable Answer[] answers = new Answer[questions.size()];
         int sent = 0;
         int received = 0;

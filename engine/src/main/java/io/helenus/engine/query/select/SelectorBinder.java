@@ -1,7 +1,5 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.query.function.Operators;
-import java.util.function.Function;
 import io.helenus.cql.CqlFormatter;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
@@ -9,6 +7,7 @@ import io.helenus.cql.ast.Term;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.function.Functions;
+import io.helenus.engine.query.function.Operators;
 import io.helenus.engine.query.function.ScalarFunction;
 import io.helenus.engine.query.function.UserAggregate;
 import io.helenus.engine.query.function.UserFunction;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -327,7 +327,8 @@ final class SelectorBinder {
             case Term.SetLiteral(var elements) -> names(elements, part, "{", "}");
             case Term.MapLiteral(var entries) ->
                     entries.stream()
-                            .map(entry -> part.apply(entry.key()) + ": " + part.apply(entry.value()))
+                            .map(entry ->
+                                    part.apply(entry.key()) + ": " + part.apply(entry.value()))
                             .collect(Collectors.joining(", ", "{", "}"));
             default -> CqlFormatter.format(term);
         };
@@ -339,7 +340,8 @@ final class SelectorBinder {
         return known == null ? binder.functions().onlyOfUser(call) : known;
     }
 
-    private static String names(List<Term> terms, Function<Term, String> name, String before, String after) {
+    private static String names(
+            List<Term> terms, Function<Term, String> name, String before, String after) {
         return terms.stream().map(name).collect(Collectors.joining(", ", before, after));
     }
 
