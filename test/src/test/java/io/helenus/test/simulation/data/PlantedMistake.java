@@ -95,7 +95,7 @@ record PlantedMistake(
                         "if (known.found.size() > all.found.size()) {"),
                 new PlantedMistake(
                         "a read is answered before what it has repaired is written",
-                        "coordinator/SpreadRows.java",
+                        "coordinator/BlockingReadRepair.java",
                         "waiting.await(round::isOver);\n            if (round.hasFailed()) {",
                         "if (round.hasFailed()) {",
                         SEEDS_MAX,
