@@ -119,8 +119,8 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list) 
         return new ValueKind<>(
                 (text, _) ->
                         switch (text) {
-                            case "true" -> true;
-                            case "false" -> false;
+                            case "true", "True", "TRUE" -> true; // the spellings of YAML 1.2
+                            case "false", "False", "FALSE" -> false;
                             default -> throw new InvalidValueException("true or false");
                         },
                 String::valueOf,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.coordinator.RequestTimeouts;
@@ -320,8 +321,13 @@ class SettingsTest {
         assertThat(settings.rack()).isEqualTo("r7");
     }
 
-    @Test
-    void anAssignmentHasAName() {
+    @ParameterizedTest
+@ValueSource(strings = {"true", "True", "TRUE", "false", "False", "FALSE"})
+void booleansHaveEverySpellingOfYaml(String word) {
+assertThat(with("start_native_transport", word).nativeAddress().isPresent()).isEqualTo(Boolean.parseBoolean(word));
+}
+
+@Test void anAssignmentHasAName() {
         assertThatThrownBy(() -> Settings.builder(MACHINE).assignment("=x").build())
                 .hasMessage("'=x' is not of the form name=value");
     }

@@ -46,7 +46,8 @@ public final class TimePattern {
         return made;
     }
 
-    private DateTimeFormatter formatter() {
+    /// Formats and parses the pattern.
+public DateTimeFormatter formatter() {
         DateTimeFormatter known = formatter;
         if (known == null) {
             known = build();
@@ -109,22 +110,6 @@ public final class TimePattern {
         return time.getYear() < YEAR_MIN || time.getYear() > YEAR_MAX
                 ? Long.toString(millis)
                 : formatter().format(time);
-    }
-
-    /// Milliseconds since 1970.
-    ///
-    /// @param zone of a text that names none
-    /// @throws DateTimeException if the text has another form
-    public long parse(String text, ZoneId zone) {
-        TemporalAccessor parsed =
-                formatter()
-                        .parseBest(text, ZonedDateTime::from, LocalDateTime::from, LocalDate::from);
-        return switch (parsed) {
-            case ZonedDateTime zoned -> zoned.toInstant().toEpochMilli();
-            case LocalDateTime local -> local.atZone(zone).toInstant().toEpochMilli();
-            case LocalDate day -> day.atStartOfDay(zone).toInstant().toEpochMilli();
-            default -> throw new DateTimeException("no point in time: " + text);
-        };
     }
 
     /// Whether it is the one that `cqlsh` uses if nobody says another.

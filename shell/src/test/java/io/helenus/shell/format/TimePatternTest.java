@@ -40,20 +40,6 @@ class TimePatternTest {
     }
 
     @Test
-    void timesAreReadInTheirZone() {
-        ZoneId berlin = ZoneId.of("Europe/Berlin");
-        assertThat(
-                        TimePattern.of("%d.%m.%Y %H:%M:%S.%f", true)
-                                .parse("03.05.2015 15:30:54.234", berlin))
-                .isEqualTo(TIME);
-        assertThat(
-                        TimePattern.of("%H:%M:%S.%f %d%m%y%z", true)
-                                .parse("12:30:54.234 030515-0100", berlin))
-                .isEqualTo(TIME);
-        assertThat(TimePattern.of("%Y-%m-%d", true).parse("1970-01-01", ZoneOffset.UTC)).isZero();
-    }
-
-    @Test
     void whatIsUnknownIsNamed() {
         assertThatThrownBy(() -> TimePattern.of("%Y %Q", false)).hasMessageContaining("%Q");
     }

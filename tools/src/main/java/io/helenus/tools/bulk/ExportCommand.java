@@ -1,5 +1,7 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.records.Inputs;
+import io.helenus.tools.records.CsvDialect;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.ColumnSchema;
@@ -119,7 +121,7 @@ final class ExportCommand extends BulkAction {
         NodeOptions.Login login = node.login(this::usage);
         CsvDialect dialect = dialect();
         if (format() == InputOptions.Format.JSON) {
-            Stream.of(CsvOptions.DELIMITER, CsvOptions.NULL)
+            Stream.of(CsvOptions.DELIMITER, CsvOptions.NULL, CsvOptions.ESCAPE_FORMULAS)
                     .filter(this::isGiven)
                     .findFirst()
                     .ifPresent(option -> {
@@ -149,7 +151,7 @@ final class ExportCommand extends BulkAction {
                                 chosen,
                                 where,
                                 limit,
-                                new RowFormat(format(), dialect, chosen),
+                                new RowFormat(format(), dialect, chosen, csv.escapesFormulas()),
                                 Math.min(
                                         THREADS_MAX,
                                         2 * Runtime.getRuntime().availableProcessors()));

@@ -1,5 +1,8 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.records.Rows;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.values.BadRowException;
 import io.helenus.engine.bulk.BulkAppender;
 import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.error.CqlException;

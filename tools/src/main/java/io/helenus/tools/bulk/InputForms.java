@@ -1,7 +1,16 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.values.BooleanWords;
+import io.helenus.tools.values.FormSample;
+import io.helenus.tools.values.ValueReader;
+import io.helenus.tools.values.ColumnForms;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.values.NumberForm;
+import io.helenus.tools.values.BlobForm;
+import io.helenus.tools.values.TimeFormats;
+import io.helenus.tools.records.CsvDialect;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.tools.bulk.NumberForm.Evidence;
+import io.helenus.tools.values.NumberForm.Evidence;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -13,7 +22,7 @@ import java.util.List;
 /// @param inComma names of columns whose numbers have a decimal comma
 /// @param inBase64 names of columns whose blobs are in Base64
 record InputForms(List<ColumnForms> columns, List<String> inComma, List<String> inBase64) {
-    static InputForms of(List<RawRow> head, RowPlan plan, FormOptions options, CsvDialect dialect) {
+    static InputForms of(List<RawRow> head, RowPlan plan, FormOptions options, RowMapper.Options mapping) {
         List<FormSample> samples = new ArrayList<>();
         List<ColumnForms> unknown = new ArrayList<>();
         for (ColumnSchema _ : plan.columns()) {
@@ -23,9 +32,8 @@ record InputForms(List<ColumnForms> columns, List<String> inComma, List<String> 
         RowMapper mapper =
                 new RowMapper(
                         plan,
-                        dialect.nullMarker(),
-                        false,
-                        new ValueReader(TimeFormats.CQL),
+                        mapping,
+                        new ValueReader(TimeFormats.CQL, BooleanWords.USUAL),
                         unknown,
                         new HashSet<>());
         head.forEach(record -> mapper.sample(record, samples));

@@ -1,5 +1,6 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.records.RawRow;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStreamWriter;

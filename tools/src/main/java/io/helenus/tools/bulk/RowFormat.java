@@ -1,5 +1,10 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.values.FormulaEscaping;
+import io.helenus.tools.values.ValueReader;
+import io.helenus.tools.values.LiteralStyle;
+import io.helenus.tools.values.ValueWriter;
+import io.helenus.tools.records.CsvDialect;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.NativeType;
@@ -12,12 +17,14 @@ final class RowFormat {
     private final CsvDialect dialect;
     private final List<ColumnSchema> columns;
     private final ValueWriter values;
+private final boolean escapesFormulas;
 
-    RowFormat(InputOptions.Format format, CsvDialect dialect, List<ColumnSchema> columns) {
-        this.format = format;
+    RowFormat(InputOptions.Format format, CsvDialect dialect, List<ColumnSchema> columns, boolean escapesFormulas) {
+this.escapesFormulas = escapesFormulas;
+this.format = format;
         this.dialect = dialect;
         this.columns = List.copyOf(columns);
-        values = new ValueWriter(format == InputOptions.Format.JSON);
+        values = new ValueWriter(format == InputOptions.Format.JSON ? LiteralStyle.JSON : LiteralStyle.CQL);
     }
 
     /// The line before the rows; empty for JSON.
@@ -28,14 +35,16 @@ final class RowFormat {
         StringBuilder out = new StringBuilder();
         for (int i = 0; i < columns.size(); i++) {
             out.append(i == 0 ? "" : String.valueOf(dialect.delimiter()));
-            field(columns.get(i).name(), true, out);
+            int start = out.length();
+out.append(columns.get(i).name());
+endField(start, true, out);
         }
         return out.append('\n').toString();
     }
 
     /// All that rows of two files must have in common to be of one.
     String description() {
-        return format == InputOptions.Format.JSON ? "" : header() + dialect.nullMarker();
+        return format == InputOptions.Format.JSON ? "" : header() + dialect.nullMarker() + (escapesFormulas ? "\nformulas escaped" : "");
     }
 
     /// How names of files end.
@@ -63,14 +72,15 @@ final class RowFormat {
                 out.append(dialect.nullMarker());
                 continue;
             }
-            boolean isText = column.type() == NativeType.TEXT || column.type() == NativeType.ASCII;
-            String text = values.field(column.type(), value);
-            if (!isText && text.equals(dialect.nullMarker())) {
+            boolean isText = ValueReader.isText(column.type());
+int start = out.length();
+values.field(column.type(), value, 0, value.length, out);
+if (!isText && isNullMarker(start, out)) {
                 throw new BulkFailure(
                         "column %s has the value %s, which is what null is written as (--null)"
-                                .formatted(column.name(), text));
+                                .formatted(column.name(), dialect.nullMarker()));
             }
-            field(text, isText, out);
+            endField(start, isText, out);
         }
         out.append('\n');
     }
@@ -85,28 +95,33 @@ final class RowFormat {
             if (value == null) {
                 out.append("null");
             } else {
-                values.write(columns.get(i).type(), value, 0, value.length, out);
+                values.literal(columns.get(i).type(), value, 0, value.length, out);
             }
         }
         out.append("}\n");
     }
 
-    private void field(String text, boolean isText, StringBuilder out) {
-        boolean isQuoted = isText && (text.isEmpty() || text.equals(dialect.nullMarker()));
-        for (int i = 0; i < text.length() && !isQuoted; i++) {
-            char c = text.charAt(i);
-            isQuoted =
-                    c == dialect.delimiter()
-                            || c == dialect.quote()
-                            || c == '\n'
-                            || c == '\r'
-                            || i == 0 && (c == '#' || c == '\uFEFF');
-        }
-        if (!isQuoted) {
-            out.append(text);
-            return;
-        }
-        String quote = String.valueOf(dialect.quote());
+    private boolean isNullMarker(int start, StringBuilder out) {
+String marker = dialect.nullMarker();
+return out.length() - start == marker.length() && out.indexOf(marker, start) == start;
+}
+
+/// Quotes the field that begins at an index, if it needs quotes.
+private void endField(int start, boolean isText, StringBuilder out) {
+if (escapesFormulas && isText) {
+FormulaEscaping.escape(out, start);
+}
+boolean isQuoted = isText && (out.length() == start || isNullMarker(start, out));
+for (int i = start; i < out.length() && !isQuoted; i++) {
+char c = out.charAt(i);
+isQuoted = c == dialect.delimiter() || c == dialect.quote() || c == '\n' || c == '\r' || i == start && (c == '#' || c == '\uFEFF') || escapesFormulas && FormulaEscaping.isSeparator(c);
+}
+if (!isQuoted) {
+return;
+}
+String text = out.substring(start);
+out.setLength(start);
+String quote = String.valueOf(dialect.quote());
         out.append(quote).append(text.replace(quote, quote + quote)).append(quote);
     }
 }

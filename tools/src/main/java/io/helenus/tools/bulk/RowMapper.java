@@ -1,5 +1,11 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.values.FormulaEscaping;
+import io.helenus.tools.values.FormSample;
+import io.helenus.tools.values.ValueReader;
+import io.helenus.tools.values.ColumnForms;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.values.BadRowException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
@@ -22,8 +28,7 @@ final class RowMapper implements ValueReader.Fields {
 
     private final RowPlan plan;
     private final boolean mayBeStatic;
-    private final String nullMarker;
-    private final boolean deletesNulls;
+    private final Options options;
     private final ValueReader reader;
     private final BoundValues values = new BoundValues();
     private final ByteWriter bytes = new ByteWriter(1024);
@@ -36,19 +41,22 @@ final class RowMapper implements ValueReader.Fields {
     private final Set<String> passedOver;
     private @Nullable List<FormSample> samples;
 
-    /// @param forms of the columns of the plan
+    /// How fields are interpreted.
+///
+/// @param rejectsHeader whether a first line of column names is an error: it is if no option says
+///     whether there is a header, and none is expected
+record Options(String nullMarker, boolean deletesNulls, boolean unescapesFormulas, boolean rejectsHeader) {}
+
+/// @param forms of the columns of the plan
     /// @param passedOver takes the names of members of JSON that are no columns; any thread
     RowMapper(
             RowPlan plan,
-            String nullMarker,
-            boolean deletesNulls,
-            ValueReader reader,
+            Options options, ValueReader reader,
             List<ColumnForms> forms,
             Set<String> passedOver) {
         this.plan = plan;
         mayBeStatic = plan.hasStaticStatement();
-        this.nullMarker = nullMarker;
-        this.deletesNulls = deletesNulls;
+        this.options = options;
         this.reader = reader;
         this.forms = List.copyOf(forms);
         this.passedOver = passedOver;
@@ -131,16 +139,18 @@ final class RowMapper implements ValueReader.Fields {
                     "column %s is of the primary key and %s"
                             .formatted(column.name(), length == MISSING ? "missing" : "null"));
         }
-        return length != MISSING && deletesNulls ? BoundValues.NULL : BoundValues.UNSET;
+        return length != MISSING && options.deletesNulls() ? BoundValues.NULL : BoundValues.UNSET;
     }
 
     private void mapFields(RawRow record) throws BadRowException {
         if (record.fieldCount() != plan.fieldCount()) {
             throw new BadRowException(
                     "it has %d fields instead of %d"
-                            .formatted(record.fieldCount(), plan.fieldCount()));
-        }
-        for (int i = 0; i < record.fieldCount(); i++) {
+                            .formatted(record.fieldCount(), plan.fieldCount())); }
+if (options.rejectsHeader() && record.line() == 1 && isHeader(record)) {
+throw new BadRowException("it has the names of the columns: --header skips it, --no-header reads it as a row");
+}
+for (int i = 0; i < record.fieldCount(); i++) {
             int index = plan.columnOf(i);
             String field = record.field(i);
             if (index < 0) {
@@ -154,7 +164,8 @@ final class RowMapper implements ValueReader.Fields {
             }
             try {
                 expectColumn(index);
-                reader.read(column.type(), field, bytes);
+                boolean isEscaped = options.unescapesFormulas() && ValueReader.isText(column.type());
+reader.read(column.type(), isEscaped ? FormulaEscaping.unescape(field) : field, bytes);
             } catch (BadRowException e) {
                 if (samples == null) {
                     throw e.inColumn(column.name());
@@ -164,10 +175,21 @@ final class RowMapper implements ValueReader.Fields {
         }
     }
 
-    /// Quotes make a text of what would be null; a number is null with quotes, too. Where null is an empty
+    private boolean isHeader(RawRow record) {
+for (int i = 0; i < record.fieldCount(); i++) {
+int index = plan.columnOf(i);
+if (index >= 0 && plan.index(record.field(i).strip()) != index) {
+return false;
+}
+}
+return true;
+}
+
+/// Quotes make a text of what would be null; a number is null with quotes, too. Where null is an empty
     /// field, spaces are no number either.
     private boolean isNull(String field, CqlType type, boolean quoted) {
-        boolean isText = type == NativeType.TEXT || type == NativeType.ASCII;
+        boolean isText = ValueReader.isText(type);
+String nullMarker = options.nullMarker();
         return field.equals(nullMarker)
                 ? !quoted || !isText
                 : !isText && nullMarker.isEmpty() && field.isBlank();

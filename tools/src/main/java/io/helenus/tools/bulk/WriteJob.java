@@ -1,5 +1,10 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.values.ValueReader;
+import io.helenus.tools.records.Inputs;
+import io.helenus.tools.records.Rows;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.records.ReplayedRows;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.bulk.BulkEnvironment;
 import io.helenus.engine.bulk.BulkSchema;
@@ -88,7 +93,7 @@ final class WriteJob {
             input.forms().requireColumns(plan);
             ReplayedRows rows = new ReplayedRows(first);
             InputForms forms =
-                    InputForms.of(rows.head(), plan, input.forms(), input.dialect(usage));
+                    InputForms.of(rows.head(), plan, input.forms(), input.mapping(usage));
             Set<String> passedOver = ConcurrentHashMap.newKeySet();
             passedOver.addAll(plan.passedOver());
             int threads = Runtime.getRuntime().availableProcessors();
@@ -237,8 +242,7 @@ final class WriteJob {
     private RowMapper mapper(RowPlan plan, InputForms forms, Set<String> passedOver) {
         return new RowMapper(
                 plan,
-                input.dialect(usage).nullMarker(),
-                input.deletesNulls(),
+                input.mapping(usage),
                 new ValueReader(input.times(usage), input.forms().booleans(usage)),
                 forms.columns(),
                 passedOver);

@@ -9,30 +9,9 @@
 /// A record in which all clustering and all other regular columns are null, or missing, is a partition
 /// that has nothing but static columns; exports have such records, as SELECT has.
 ///
-/// # Values as text
-///
-/// | type                       | in CSV                                | in JSON                     |
-/// |----------------------------|---------------------------------------|-----------------------------|
-/// | text, ascii                | as it is                              | string                      |
-/// | numbers                    | as in CQL, without quotes; see below  | the same, or a string       |
-/// | boolean                    | true, t, yes, y, on, 1; the opposites | the same, or a string       |
-/// | uuid, inet, dates, times   | as in CQL, without quotes             | string                      |
-/// | timestamp                  | `2024-05-01 10:00:00.000+0000`        | string in ISO 8601          |
-/// | blob                       | `0x…`; see below                      | string `"0x…"`              |
-/// | list, vector               | `[1, 2]`                              | `[1, 2]`                    |
-/// | set                        | `{1, 2}` or `[1, 2]`                  | `[1, 2]`                    |
-/// | map                        | `{'a': 1}` or `{"a": 1}`              | `{"a": 1}`, keys strings    |
-/// | tuple                      | `(1, 'a')` or `[1, "a"]`              | `[1, "a"]`                  |
-/// | user type                  | `{a: 1, b: 'x'}` or `{"a": 1}`        | `{"a": 1, "b": "x"}`        |
-/// | null                       | the marker, without quotes            | `null`                      |
-/// | no bytes, of a number etc. | `0x`                                  | `"0x"`                      |
-///
-/// Where an empty field is null, one of spaces is, too, but for texts. A whole number of up to seven digits is no
-/// date, though it is one in CQL, of a year before -5 000 000: spreadsheets count days so. Midnight may follow a
-/// date, but no other time.
-///
-/// Within brackets strings have single quotes, doubled inside, or double quotes with JSON's escapes, so
-/// that literals of CQL and JSON are read alike.
+/// [io.helenus.tools.records] splits the input, and [io.helenus.tools.values] has the syntax of values. A
+/// CSV field is null if it is the unquoted null marker; where that is empty, so is a field of spaces that
+/// is not text.
 ///
 /// # Files of other tools
 ///

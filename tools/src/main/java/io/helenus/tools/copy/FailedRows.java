@@ -1,7 +1,9 @@
 package io.helenus.tools.copy;
 
+import java.io.OutputStreamWriter;
+import java.nio.file.FileAlreadyExistsException;
 import io.helenus.shell.copy.CopyConsole;
-import io.helenus.tools.bulk.RawRow;
+import io.helenus.tools.records.RawRow;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,14 +60,11 @@ final class FailedRows implements AutoCloseable {
     private void add(List<RawRow> rows) throws IOException {
         BufferedWriter open = writer;
         if (open == null) {
-            if (Files.exists(file)) {
-                Files.move(
-                        file,
-                        file.resolveSibling(
-                                file.getFileName()
-                                        + ENDING.format(LocalDateTime.now(console.zone()))));
+            if (Files.isRegularFile(file)) {
+                setAside();
             }
-            open = Files.newBufferedWriter(file, options.encoding);
+            // The input may have had another encoding, by its byte order mark: this writer does not fail on it.
+open = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), options.encoding));
             writer = open;
         }
         for (RawRow row : rows) {
@@ -75,7 +74,20 @@ final class FailedRows implements AutoCloseable {
         open.flush();
     }
 
-    /// Whether there are more than may be. Says so.
+    /// Renames the error file of an earlier COPY. Several may be renamed within one second.
+private void setAside() throws IOException {
+String name = file.getFileName() + ENDING.format(LocalDateTime.now(console.zone()));
+for (int taken = 0; ; taken++) {
+try {
+Files.move(file, file.resolveSibling(taken == 0 ? name : name + "." + taken));
+return;
+} catch (FileAlreadyExistsException _) {
+// The next number may be free.
+}
+}
+}
+
+/// Whether there are more than may be. Says so.
     synchronized boolean isTooMany() {
         boolean isParsing = options.parseErrorsMax >= 0 && parseErrors > options.parseErrorsMax;
         boolean isInserting =

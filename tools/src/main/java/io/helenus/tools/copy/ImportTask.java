@@ -1,5 +1,6 @@
 package io.helenus.tools.copy;
 
+import io.helenus.tools.values.BadRowException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BatchableStatement;
@@ -9,7 +10,7 @@ import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyRequest;
-import io.helenus.tools.bulk.RawRow;
+import io.helenus.tools.records.RawRow;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -77,7 +78,7 @@ final class ImportTask {
     }
 
     void run() throws CopyFailure, IOException, InterruptedException {
-        try (RecordSource source = new RecordSource(console, options, request.file(), columns);
+        try (RecordSource source = new RecordSource(console, options, request.file(), columns, request.columns().isEmpty());
                 failedRows) {
             CsvCopier.greet(
                     console,
@@ -174,7 +175,7 @@ final class ImportTask {
 
     private void work(BlockingQueue<List<RawRow>> chunks) {
         RowBinder binder =
-                new RowBinder(options, statements, new FieldReader(options, console.zone()));
+                new RowBinder(options, statements, options.newReader(console.zone()));
         try {
             for (List<RawRow> chunk = chunks.take(); !chunk.isEmpty(); chunk = chunks.take()) {
                 if (!isEnded()) {
@@ -212,7 +213,7 @@ final class ImportTask {
                 partitions
                         .computeIfAbsent(binder.partition(), _ -> new ArrayList<>())
                         .add(new BoundRow(row, statement, binder.size()));
-            } catch (ParseException e) {
+            } catch (BadRowException e) {
                 unread.computeIfAbsent(String.valueOf(e.getMessage()), _ -> new ArrayList<>())
                         .add(row);
             }

@@ -1,9 +1,10 @@
 package io.helenus.tools.copy;
 
+import java.util.stream.IntStream;
 import io.helenus.shell.copy.CopyConsole;
-import io.helenus.tools.bulk.CsvRows;
-import io.helenus.tools.bulk.Inputs;
-import io.helenus.tools.bulk.RawRow;
+import io.helenus.tools.records.CsvRows;
+import io.helenus.tools.records.Inputs;
+import io.helenus.tools.records.RawRow;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -32,19 +33,21 @@ final class RecordSource implements AutoCloseable {
     private final CopyOptions options;
     private final @Nullable Queue<Path> files;
     private final List<String> columns;
-    private @Nullable CsvRows rows;
+    private final boolean isDefaultOrder;
+private @Nullable CsvRows rows;
     private int opened;
     private long read;
 
     /// @param names several with commas between them, perhaps with wildcards; null for standard input
     /// @param columns what the fields are taken for
-    /// @throws CopyFailure if one does not exist
+    /// @param isDefaultOrder whether the command lists no columns
+/// @throws CopyFailure if one does not exist
     RecordSource(
             CopyConsole console,
             CopyOptions options,
             @Nullable String names,
-            List<CopyColumn> columns)
-            throws CopyFailure, IOException {
+            List<CopyColumn> columns, boolean isDefaultOrder) throws CopyFailure, IOException {
+this.isDefaultOrder = isDefaultOrder;
         this.columns = columns.stream().map(CopyColumn::name).toList();
         this.console = console;
         this.options = options;
@@ -104,21 +107,31 @@ final class RecordSource implements AutoCloseable {
                 open.close();
                 rows = null;
             } else if (++read > options.rowsSkipped) {
-                return row;
+if (row.line() == 1 && names(row).equals(columns)) {
+console.warn("The first record has the names of the columns; HEADER = true skips it");
+}
+return row;
             }
         }
         return null;
     }
 
-    /// Fields go by position, whatever the header says. One that has the same names in another order shows
-    /// that they would go wrong.
-    private void checkOrder(@Nullable RawRow header) throws IOException {
-        List<String> names = new ArrayList<>();
-        for (int i = 0; header != null && i < header.fieldCount(); i++) {
-            names.add(header.field(i).strip());
-        }
-        boolean isOther = names.size() == columns.size() && names.containsAll(columns);
-        if (isOther && !names.equals(columns)) {
+    /// The fields of a header, with those that name a column spelled as that column.
+private List<String> names(@Nullable RawRow header) {
+List<String> names = new ArrayList<>();
+for (int i = 0; header != null && i < header.fieldCount(); i++) {
+String name = header.field(i).strip();
+names.add(columns.contains(name) ? name : columns.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
+}
+return names;
+}
+
+/// Fields go by position, whatever the header says, so a header that has a column's name elsewhere
+/// shows that values would land in wrong columns. A command that lists its columns may rename some.
+private void checkOrder(@Nullable RawRow header) throws IOException {
+List<String> names = names(header);
+boolean isMisplaced = names.size() == columns.size() && IntStream.range(0, names.size()).anyMatch(i -> columns.contains(names.get(i)) && !names.get(i).equals(columns.get(i)));
+if (isMisplaced && (isDefaultOrder || names.containsAll(columns))) {
             throw new IOException(
                     "the header has the columns in another order; say it in the command, as in COPY table (%s)"
                             .formatted(String.join(", ", names)));

@@ -1,11 +1,15 @@
 package io.helenus.tools.copy;
 
+import io.helenus.engine.types.CqlType;
+import io.helenus.tools.values.FormulaEscaping;
+import io.helenus.tools.values.ValueReader;
+import io.helenus.tools.values.BadRowException;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.tools.bulk.RawRow;
+import io.helenus.tools.records.RawRow;
 import io.helenus.tools.copy.CopyColumn.Kind;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -13,11 +17,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Makes a statement of a record. One thread.
 final class RowBinder {
-    private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnlyBuffer();
+    private static final int SHOWN_CHARS_MAX = 100;
+private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnlyBuffer();
 
     private final CopyOptions options;
     private final ImportStatements statements;
-    private final FieldReader reader;
+    private final ValueReader reader;
     private final ByteWriter bytes = new ByteWriter(1024);
     private final int[] ends;
     private final boolean[] isNull;
@@ -26,7 +31,7 @@ final class RowBinder {
     private int size;
     private ByteBuffer partition = ZERO;
 
-    RowBinder(CopyOptions options, ImportStatements statements, FieldReader reader) {
+    RowBinder(CopyOptions options, ImportStatements statements, ValueReader reader) {
         this.options = options;
         this.statements = statements;
         this.reader = reader;
@@ -56,14 +61,14 @@ final class RowBinder {
         return size;
     }
 
-    BoundStatement bind(RawRow row) throws ParseException {
+    BoundStatement bind(RawRow row) throws BadRowException {
         String problem = row.problem();
         if (problem != null) {
-            throw new ParseException(problem);
+            throw new BadRowException(problem);
         }
         List<CopyColumn> columns = statements.columns();
         if (row.fieldCount() != columns.size()) {
-            throw new ParseException(
+            throw new BadRowException(
                     "Invalid row length %d should be %d"
                             .formatted(row.fieldCount(), columns.size()));
         }
@@ -71,7 +76,7 @@ final class RowBinder {
         for (int i = 0; i < ends.length; i++) {
             isNull[i] =
                     statements.isSkipped(i)
-                            || !reader.read(columns.get(i).type(), row.field(i), bytes);
+                            || !read(columns.get(i).type(), row.field(i));
             ends[i] = bytes.length();
         }
         boolean isStatic = isStaticOnly(columns);
@@ -90,7 +95,23 @@ final class RowBinder {
         return bound.build();
     }
 
-    private @Nullable ByteBuffer value(CopyColumn column, int index, ByteBuffer all) {
+    /// Appends the value of a field, and returns false if it is null.
+private boolean read(CqlType type, String field) throws BadRowException {
+boolean isText = ValueReader.isText(type);
+String text = isText ? field : field.strip();
+if (field.equals(options.nullMarker) || !isText && (text.isEmpty() || text.equals(options.nullMarker))) {
+return false;
+}
+try {
+reader.read(type, isText && options.escapesFormulas ? FormulaEscaping.unescape(text) : text, bytes);
+return true;
+} catch (BadRowException e) {
+String shown = text.length() <= SHOWN_CHARS_MAX ? text : text.substring(0, SHOWN_CHARS_MAX) + "…";
+throw new BadRowException("Failed to parse %s : %s".formatted(shown, e.getMessage()));
+}
+}
+
+private @Nullable ByteBuffer value(CopyColumn column, int index, ByteBuffer all) {
         if (isNull[index]) {
             return column.type() == NativeType.COUNTER ? ZERO.duplicate() : null;
         }
@@ -119,13 +140,13 @@ final class RowBinder {
         return anyStatic && statements.hasClustering();
     }
 
-    private void checkKey(List<CopyColumn> columns, boolean isStatic) throws ParseException {
+    private void checkKey(List<CopyColumn> columns, boolean isStatic) throws BadRowException {
         for (int i = 0; i < isNull.length; i++) {
             CopyColumn column = columns.get(i);
             boolean isNeeded =
                     column.isPrimaryKey() && (!isStatic || column.kind() == Kind.PARTITION_KEY);
             if (isNeeded && isNull[i]) {
-                throw new ParseException(
+                throw new BadRowException(
                         "Cannot insert null value for primary key column '%s'.%s"
                                 .formatted(
                                         column.name(),

@@ -3,6 +3,7 @@ package io.helenus.tools.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.tools.records.CsvDialect;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.helenus.engine.schema.TableSchema;
 import java.io.IOException;
@@ -184,7 +185,7 @@ class ExportFaultTest {
                     new RowFormat(
                             InputOptions.Format.CSV,
                             new CsvDialect(',', '"', '"', (char) 0, ""),
-                            table.selectOrder());
+                            table.selectOrder(), false);
             assertThatThrownBy(() -> job.run(failing, table, table.selectOrder(), "", 0, format, 4))
                     .hasCauseInstanceOf(OutOfMemoryError.class);
         }

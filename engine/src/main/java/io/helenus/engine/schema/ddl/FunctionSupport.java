@@ -15,12 +15,12 @@ import org.jspecify.annotations.Nullable;
 public interface FunctionSupport {
     /// What a client is told that needs functions where there are none.
     String DISABLED =
-            "User-defined functions are disabled in cassandra.yaml - set"
+            "User-defined functions are disabled in helenus.yaml - set"
                     + " user_defined_functions_enabled=true to enable";
 
     /// What a client is told that masks columns where that is disabled.
     String MASKS_DISABLED =
-            "Cannot mask columns because dynamic data masking is not enabled. You can enable it with the dynamic_data_masking_enabled property on cassandra.yaml";
+            "Cannot mask columns because dynamic data masking is not enabled. You can enable it with the dynamic_data_masking_enabled property on helenus.yaml";
 
     /// Of whoever executes no functions.
     FunctionSupport NONE = new NoFunctions(false);

@@ -50,7 +50,7 @@ final class ViewDdl {
                 keyspaceName, "ALTER", "<table " + keyspaceName + "." + baseName + ">");
         if (!context.views().isEnabled()) {
             throw CqlException.invalid(
-                    "Materialized views are disabled. Enable in cassandra.yaml to use.");
+                    "Materialized views are disabled. Enable in helenus.yaml to use.");
         }
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         if (keyspace == null) {

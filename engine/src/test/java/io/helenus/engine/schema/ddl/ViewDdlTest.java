@@ -50,7 +50,7 @@ final class ViewDdlTest {
         DdlAnalyzer analyzer = new DdlAnalyzer(session.schema(), context, null);
         assertThatThrownBy(() -> analyzer.analyze(parsed(CREATE.formatted("ks.b"))))
                 .isInstanceOf(CqlException.class)
-                .hasMessage("Materialized views are disabled. Enable in cassandra.yaml to use.");
+                .hasMessage("Materialized views are disabled. Enable in helenus.yaml to use.");
         assertThat(analyzer.analyze(parsed("DROP MATERIALIZED VIEW ks.a")).transformation())
                 .isNotNull();
     }
