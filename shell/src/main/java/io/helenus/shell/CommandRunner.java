@@ -141,7 +141,7 @@ final class CommandRunner {
                 output.error("*** No help on " + topic);
             } else {
                 output.say("");
-                output.say(text);
+                text.lines().forEach(output::say);
                 output.say("");
             }
         }
@@ -210,8 +210,7 @@ final class CommandRunner {
 
     private void showHost(ServerInfo info) {
         Target target = holder.target();
-        output.say(
-                "Connected to "
+        output.sayPainted("Connected to "
                         + output.paint(info.clusterName(), Paint.CLUSTER_NAME)
                         + " at "
                         + target);
@@ -250,7 +249,7 @@ final class CommandRunner {
             output.startCapture(file);
             output.say("Now capturing query output to '" + file + "'.");
         } catch (IOException e) {
-            output.error("Could not open '" + file + "' for append: " + reason(e));
+            output.error("Could not open '" + file + "' for append: " + TextFiles.reason(e));
         }
     }
 
@@ -262,14 +261,7 @@ final class CommandRunner {
         output.stopCapture();
     }
 
-    /// A message that does not repeat the file's name alone, as those of the file system do.
-    static String reason(IOException error) {
-        return switch (error) {
-            case NoSuchFileException _ -> "no such file or folder";
-            case AccessDeniedException _ -> "permission denied";
-            default -> String.valueOf(error.getMessage());
-        };
-    }
+    
 
     private void history(@Nullable Integer count) {
         if (count != null) {
@@ -280,7 +272,7 @@ final class CommandRunner {
             output.error("There is no history without a terminal.");
             return;
         }
-        lines.subList(Math.max(0, lines.size() - historyShown), lines.size()).forEach(output::say);
+        lines.subList(Math.max(0, lines.size() - historyShown), lines.size()).stream().flatMap(String::lines).forEach(output::say);
     }
 
     private void login(String username, @Nullable String given) {

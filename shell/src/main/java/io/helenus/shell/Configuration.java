@@ -71,7 +71,7 @@ final class Configuration {
         try {
             return Cqlshrc.read(file);
         } catch (IOException e) {
-            throw new InvalidOptionException(file + ": " + CommandRunner.reason(e));
+            throw new InvalidOptionException(file + ": " + TextFiles.reason(e));
         }
     }
 

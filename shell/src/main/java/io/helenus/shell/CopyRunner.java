@@ -74,7 +74,7 @@ final class CopyRunner {
                 configuration = Cqlshrc.read(paths.of(file));
             } catch (IOException e) {
                 throw new CommandException(
-                        "CONFIGFILE '%s': %s".formatted(file, CommandRunner.reason(e)));
+                        "CONFIGFILE '%s': %s".formatted(file, TextFiles.reason(e)));
             }
         }
         String direction = copy.isImport() ? "copy-from" : "copy-to";
@@ -131,7 +131,9 @@ final class CopyRunner {
         }
 
         @Override
-        public ZoneId zone() {
+public boolean isTerminal() { return output.isTerminal(); }
+
+@Override public ZoneId zone() {
             return output.zone();
         }
 

@@ -1,5 +1,6 @@
 package io.helenus.shell;
 
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlWords;
 import io.helenus.cql.Expected;
@@ -86,7 +87,10 @@ final class CqlCompleter implements Completer {
             String typed = line.word();
             boolean isLowerCase = !isInString && !typed.isEmpty() && typed.equals(lower(typed));
             for (String offer : offers(before.rest(), text)) {
-                boolean isKeyword = Character.isUpperCase(offer.charAt(0));
+                if (ControlCharacters.hasUnsafe(offer)) {
+continue; // the terminal would interpret it
+}
+boolean isKeyword = Character.isUpperCase(offer.charAt(0));
                 String word = isLowerCase && isKeyword ? lower(offer) : offer;
                 // Without a blank after it where something else follows at once.
                 boolean isOpen = word.equals("'") || isInString;

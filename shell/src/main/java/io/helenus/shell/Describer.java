@@ -1,5 +1,6 @@
 package io.helenus.shell;
 
+import io.helenus.shell.format.ControlCharacters;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.Command.Describe;
 import io.helenus.shell.CqlClient.Page;
@@ -67,7 +68,7 @@ final class Describer {
         for (Page page : pages) {
             for (List<@Nullable ByteBuffer> row : page.rows()) {
                 output.say("");
-                output.result(text(page, row, "create_statement"));
+                output.statement(text(page, row, "create_statement"));
             }
         }
     }
@@ -93,7 +94,7 @@ final class Describer {
                     keyspace = rowKeyspace;
                     names.clear();
                 }
-                names.add(text(page, row, "name"));
+                names.add(ControlCharacters.escape(text(page, row, "name")));
             }
         }
         namesOf(keyspace, names);

@@ -58,7 +58,7 @@ final class Interpreter {
         } catch (UndecodableTextException e) {
             output.error(file + ":" + e.getMessage());
         } catch (IOException e) {
-            output.error("Could not open '" + file + "': " + CommandRunner.reason(e));
+            output.error("Could not open '" + file + "': " + TextFiles.reason(e));
         } finally {
             sourceDepth--;
         }

@@ -1,5 +1,6 @@
 package io.helenus.shell;
 
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.format.DisplayStyle;
 import io.helenus.shell.format.Paint;
 import io.helenus.shell.format.ValueFormatter;
@@ -31,6 +32,8 @@ final class Output {
     private boolean failed;
     private boolean marksPlaces;
     private boolean redraws;
+private boolean isTerminal;
+private boolean hasWarnedOfControls;
     private boolean isProgressOpen;
 
     /// @param stream what the console writes to
@@ -62,7 +65,7 @@ final class Output {
         return style.zone();
     }
 
-    /// A line of a statement's result.
+    /// A line of a statement's result, which the caller has escaped: it may have colours.
     void result(String line) {
         Capture current = capture;
         PrintWriter to = current == null ? console : current.writer;
@@ -70,7 +73,27 @@ final class Output {
         to.print('\n');
     }
 
-    /// What the server says beside a result.
+    /// A statement of DESCRIBE. CQL has no escapes, so a file or pipe gets the exact text, which recreates
+/// the schema; only a terminal gets escapes.
+void statement(String cql) {
+String shown = ControlCharacters.escapeStatement(cql);
+if (isTerminal && capture == null) {
+result(shown);
+return;
+}
+result(cql);
+if (!hasWarnedOfControls && ControlCharacters.hasUnsafe(cql.replace("\n", "").replace("\r", ""))) {
+hasWarnedOfControls = true;
+notice("Warning: the schema contains control characters; they were written unescaped so that the output can recreate it.");
+}
+}
+
+/// Notes that the console is a terminal.
+void onTerminal() { isTerminal = true; }
+
+boolean isTerminal() { return isTerminal; }
+
+/// What the server says beside a result.
     void warnings(Collection<String> warnings) {
         if (warnings.isEmpty()) {
             return;
@@ -78,7 +101,7 @@ final class Output {
         result("");
         result("Warnings :");
         for (String warning : warnings) {
-            result(warning);
+            result(ControlCharacters.escape(warning));
             result("");
         }
     }
@@ -113,13 +136,19 @@ final class Output {
 
     /// A line that is no result: it is shown although results are captured.
     void say(String line) {
-        endProgress();
+sayPainted(ControlCharacters.escape(line));
+}
+
+/// As [#say], for a line whose variable parts went through [#paint].
+void sayPainted(String line) { endProgress();
         console.print(line);
         console.print('\n');
     }
 
-    String paint(String text, Paint paint) {
-        return color ? paint.apply(text) : text;
+    /// Escapes control characters, and adds a colour if colours are on.
+String paint(String text, Paint paint) {
+String safe = ControlCharacters.escape(text);
+return color ? paint.apply(safe) : safe;
     }
 
     /// Shows where in a statement an error is: for people, while programs know the other lines.

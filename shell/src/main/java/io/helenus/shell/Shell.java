@@ -112,7 +112,7 @@ public final class Shell {
         } catch (UndecodableTextException e) {
             output.error(name + ":" + e.getMessage());
         } catch (IOException e) {
-            output.error("Could not read '" + name + "': " + CommandRunner.reason(e));
+            output.error("Could not read '" + name + "': " + TextFiles.reason(e));
         }
         return false;
     }
@@ -248,8 +248,8 @@ public final class Shell {
                         options.encoding(),
                         options.style(zone()),
                         color());
-        if (environment.outputIsTerminal() && !isPlainTerminal()) {
-            output.redraws();
+        if (environment.outputIsTerminal()) { output.onTerminal(); }
+if (environment.outputIsTerminal() && !isPlainTerminal()) { output.redraws();
         }
         return output;
     }

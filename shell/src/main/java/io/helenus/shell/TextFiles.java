@@ -1,5 +1,7 @@
 package io.helenus.shell;
 
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -31,4 +33,7 @@ final class TextFiles {
         MarkedText text = MarkedText.of(head, charset);
         return new BufferedReader(new StrictReader(stream, head, text.markBytes(), text.charset()));
     }
+
+    /// Describes a failure; the file system's own message is often just the file's name.
+    static String reason(IOException error) { return switch (error) { case NoSuchFileException _ -> "no such file or folder"; case AccessDeniedException _ -> "permission denied"; default -> String.valueOf(error.getMessage()); }; }
 }

@@ -31,7 +31,7 @@ final class TrustedCertificates {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException e) {
-            throw failure(file, CommandRunner.reason(e), e);
+            throw failure(file, TextFiles.reason(e), e);
         } catch (GeneralSecurityException e) {
             throw failure(file, String.valueOf(e.getMessage()), e);
         }

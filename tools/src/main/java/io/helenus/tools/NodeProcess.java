@@ -1,5 +1,7 @@
 package io.helenus.tools;
 
+import ch.qos.logback.classic.LoggerContext;
+import io.helenus.tools.output.EscapingLayout;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Settings;
 import io.helenus.sstable.file.ZstdLibrary;
@@ -85,8 +87,10 @@ final class NodeProcess implements AutoCloseable {
                 logDirectory(settings.dataDirectory(), context.variables()).toString());
         Optional<Path> configuration = context.configuration("logback.xml");
         if (System.getProperty(LOG_CONFIGURATION_PROPERTY) == null && configuration.isPresent()) {
-            System.setProperty(LOG_CONFIGURATION_PROPERTY, configuration.get().toString());
-        }
+            System.setProperty(LOG_CONFIGURATION_PROPERTY, configuration.get().toString()); }
+if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
+EscapingLayout.install(log);
+}
     }
 
     /// Installed nodes log where the machine's other services do.

@@ -1,5 +1,6 @@
 package io.helenus.tools;
 
+import io.helenus.tools.output.LineStream;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.sstable.cache.BlockCache;
@@ -118,7 +119,8 @@ final class SstableCommand implements Command {
     }
 
     @Override
-    public int run(List<String> arguments, Context context) throws UsageException {
+    public int run(List<String> arguments, Context process) throws UsageException {
+Context context = new Context(new LineStream(process.out()), new LineStream(process.err()), process.variables(), process.home());
         if (arguments.contains("-h") || arguments.contains("--help")) {
             context.out().print(HELP);
             return DONE;

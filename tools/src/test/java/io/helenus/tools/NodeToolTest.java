@@ -81,7 +81,12 @@ class NodeToolTest {
     }
 
     @Test
-    void looksAfterDamagedFiles() {
+void controlCharactersAreEscaped() {
+assertThat(run("flush", "a\nb\u001b[2J")).isEqualTo(1);
+assertThat(console.err()).contains("a\\nb\\x1b[2J").hasLineCount(1);
+}
+
+@Test void looksAfterDamagedFiles() {
         succeed("damaged");
         assertThat(console.out()).isEqualTo("No SSTable is known to be damaged\n");
         session.execute("INSERT INTO ks.t (k, v) VALUES (1, 'a')");

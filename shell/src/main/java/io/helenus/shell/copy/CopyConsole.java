@@ -27,7 +27,10 @@ public interface CopyConsole {
     /// Where `STDOUT` goes. Not to be closed.
     OutputStream standardOutput();
 
-    /// Of timestamps that name none.
+    /// Whether `STDOUT` is a terminal, which must not receive the control characters of values.
+boolean isTerminal();
+
+/// Of timestamps that name none.
     ZoneId zone();
 
     /// What an error of the driver is, as `InvalidRequest: what the server said`.

@@ -1,5 +1,7 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.output.EscapingWriter;
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.error.CqlException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -77,8 +79,7 @@ public final class BulkTool implements Runnable {
     private static int run(
             BulkTool tool, List<String> arguments, PrintWriter out, PrintWriter err) {
         CommandLine line = new CommandLine(tool);
-        return line.setOut(out)
-                .setErr(err)
+        return line.setOut(new EscapingWriter(out)).setErr(new EscapingWriter(err)).setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUnmatchedOptionsArePositionalParams(false)
                 .setUnmatchedOptionsAllowedAsOptionParameters(false)
@@ -87,7 +88,7 @@ public final class BulkTool implements Runnable {
                     if (text == null) {
                         throw failure;
                     }
-                    err.println("helenus bulk: " + text);
+                    err.println("helenus bulk: " + ControlCharacters.escape(text));
                     err.flush();
                     return FAILED;
                 })

@@ -1,5 +1,6 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.output.EscapingWriter;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -19,7 +20,7 @@ final class Progress implements AutoCloseable {
 
     /// @param isTerminal whether anybody looks
     Progress(PrintWriter out, boolean isTerminal, Supplier<String> text) {
-        this.out = out;
+        this.out = EscapingWriter.unescaped(out);
         this.text = text;
         thread =
                 isTerminal

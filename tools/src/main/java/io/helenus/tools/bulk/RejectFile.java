@@ -1,5 +1,6 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.records.RawRow;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class RejectFile implements AutoCloseable {
                 open.write('\n');
             }
         }
-        String explained = "%s: %s".formatted(record.place(), reason.replaceAll("\\R", " "));
+        String explained = ControlCharacters.escape(record.place() + ": " + reason);
         if (first.isEmpty()) {
             first = explained;
         }

@@ -1,5 +1,6 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.json.Json;
@@ -137,13 +138,13 @@ final class WriteCommand extends BulkAction {
         long written = result.summary().rowsAdded();
         String readAs = text(result.readAs());
         if (!readAs.isEmpty()) {
-            out.printf(Locale.ROOT, "Read as        %s%n", readAs);
+            out.printf(Locale.ROOT, "Read as        %s%n", ControlCharacters.escape(readAs));
         }
         if (!result.readAs().passedOver().isEmpty()) {
             out.printf(
                     Locale.ROOT,
                     "Passed over    %s, which the table does not have%n",
-                    String.join(", ", result.readAs().passedOver()));
+                    ControlCharacters.escape(String.join(", ", result.readAs().passedOver())));
         }
         out.printf(Locale.ROOT, "Rows read      %,d%n", result.read());
         out.printf(Locale.ROOT, "Rows written   %,d", written);

@@ -40,6 +40,7 @@ final class ExportTask {
     private final String select;
     private final String token;
     private final RateMeter meter;
+private final FieldWriter writer;
     private final AtomicInteger rangesDone = new AtomicInteger();
 
     /// Tokens after `from` up to `to`; null has no limit.
@@ -68,7 +69,7 @@ final class ExportTask {
                         .map(column -> CopyTable.quoted(column.name()))
                         .collect(Collectors.joining(", ", "SELECT ", ""));
         meter = new RateMeter(console, options, request.file() == null);
-    }
+writer = new FieldWriter(options, request.file() == null && console.isTerminal()); }
 
     void run() throws CopyFailure, IOException, InterruptedException {
         String name = request.file();
@@ -95,7 +96,7 @@ final class ExportTask {
             }
             if (options.hasHeader) {
                 StringBuilder header = new StringBuilder();
-                new FieldWriter(options).header(columns, header);
+                writer.header(columns, header);
                 out.header(header.toString());
             }
             export(out);
@@ -145,10 +146,10 @@ final class ExportTask {
             AtomicInteger next,
             OrderedOutput out,
             AtomicReference<@Nullable IOException> failure) {
-        FieldWriter writer = new FieldWriter(options);
+        
         try {
             for (int i = next.getAndIncrement(); i < ranges.size(); i = next.getAndIncrement()) {
-                export(i, ranges.get(i), writer, out);
+                export(i, ranges.get(i), out);
                 out.end(i);
             }
         } catch (InterruptedException _) {
@@ -159,7 +160,7 @@ final class ExportTask {
         }
     }
 
-    private void export(int number, Range range, FieldWriter writer, OrderedOutput out)
+    private void export(int number, Range range, OrderedOutput out)
             throws IOException, InterruptedException {
         SimpleStatement statement = statement(range, select);
         long rows = 0;
@@ -172,7 +173,7 @@ final class ExportTask {
                     AsyncResultSet page = next.toCompletableFuture().get();
                     ByteBuffer rest = page.getExecutionInfo().getPagingState();
                     next = page.hasMorePages() ? page.fetchNextPage() : null;
-                    Rows text = text(page, writer);
+                    Rows text = text(page);
                     if (!out.add(number, text)) {
                         return;
                     }
@@ -202,7 +203,7 @@ final class ExportTask {
         }
     }
 
-    private Rows text(AsyncResultSet page, FieldWriter writer) {
+    private Rows text(AsyncResultSet page) {
         StringBuilder text = new StringBuilder(page.remaining() * 64);
         int[] ends = new int[page.remaining()];
         int row = 0;

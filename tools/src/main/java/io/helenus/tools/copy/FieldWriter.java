@@ -1,5 +1,6 @@
 package io.helenus.tools.copy;
 
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.types.CqlType;
 import io.helenus.tools.values.FormulaEscaping;
 import io.helenus.tools.values.ValueReader;
@@ -16,8 +17,11 @@ final class FieldWriter {
     private final char delimiter;
     private final char quote;
     private final char escape;
+private final boolean isForTerminal;
 
-    FieldWriter(CopyOptions options) {
+    /// @param isForTerminal whether control characters are escaped
+FieldWriter(CopyOptions options, boolean isForTerminal) {
+this.isForTerminal = isForTerminal;
         this.options = options;
         values = new ValueWriter(options.style);
         delimiter = options.dialect.delimiter();
@@ -69,8 +73,10 @@ isEscaped |= c == quote || c == escape;
             }
         }
         if (isQuoted) {
-            out.insert(start, quote).append(quote);
-        }
+            out.insert(start, quote).append(quote); }
+if (isForTerminal) {
+out.replace(start, out.length(), ControlCharacters.escape(out.substring(start)));
+}
     }
 
     void endRow(StringBuilder out) {

@@ -1,5 +1,7 @@
 package io.helenus.tools.node;
 
+import java.util.List;
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.json.Json;
 import java.io.PrintWriter;
 import java.util.concurrent.Callable;
@@ -46,9 +48,21 @@ abstract class NodeAction implements Callable<Integer> {
         if (json) {
             out.println(answer.prettyText());
         } else {
-            print(answer, out);
-        }
-        out.flush();
-        return exitCode(answer);
-    }
+            print(escapedMembers(answer), out); } out.flush(); return exitCode(answer); }
+
+/// Keys and names in a response may contain line breaks, which would forge lines of the output.
+private static Json.Members escapedMembers(Json.Members members) {
+Json.Members copy = Json.object();
+members.values().forEach((name, value) -> copy.put(ControlCharacters.escape(name), escaped(value)));
+return copy;
+}
+
+private static Json escaped(Json value) {
+return switch (value) {
+case Json.Text(String text) -> new Json.Text(ControlCharacters.escape(text));
+case Json.Items(List<Json> items) -> new Json.Items(items.stream().map(NodeAction::escaped).toList());
+case Json.Members members -> escapedMembers(members);
+default -> value;
+};
+}
 }

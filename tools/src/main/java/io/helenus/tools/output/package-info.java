@@ -1,0 +1,14 @@
+/// Keeps text that users control (keys, values, names) from forging lines or steering a terminal, in what
+/// the commands print and a node logs. [io.helenus.shell.format.ControlCharacters] defines the escapes.
+///
+/// | class            | wraps                                | line feeds                            |
+/// |------------------|--------------------------------------|---------------------------------------|
+/// | [EscapingLayout] | the layouts of a node's log          | escaped in messages and exceptions    |
+/// | [LineStream]     | the output of `helenus sstable`      | escaped in each printed line          |
+/// | [EscapingWriter] | the output of `node` and `bulk`      | kept; callers escape single values    |
+///
+/// All may be used by any thread.
+@NullMarked
+package io.helenus.tools.output;
+
+import org.jspecify.annotations.NullMarked;
