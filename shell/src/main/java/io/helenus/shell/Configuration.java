@@ -1,5 +1,6 @@
 package io.helenus.shell;
 
+import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.ShellOptions.InvalidOptionException;
 import java.io.IOException;
 import java.nio.file.Files;

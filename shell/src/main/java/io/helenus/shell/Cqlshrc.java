@@ -58,13 +58,13 @@ public final class Cqlshrc {
     }
 
     /// Null if it is not there, or empty.
-    @Nullable String get(String section, String name) {
+    public @Nullable String get(String section, String name) {
         String value = section(section).get(name);
         return value == null || value.isEmpty() ? null : value;
     }
 
     /// Empty if it is not there.
-    Map<String, String> section(String name) {
+    public Map<String, String> section(String name) {
         return sections.getOrDefault(name, Map.of());
     }
 }

@@ -44,7 +44,7 @@ public record ShellEnvironment(
     /// A file as the user calls it: relative to the working directory, or with `~` to the home.
     ///
     /// @throws java.nio.file.InvalidPathException if it cannot be one here
-    Path path(String file) {
+    public Path path(String file) {
         boolean inHome = file.equals("~") || file.startsWith("~/");
         return inHome
                 ? home.resolve(file.substring(Math.min(2, file.length())))

@@ -207,7 +207,7 @@ public record ShellOptions(
     }
 
     /// How long a trace is waited for.
-    Duration traceWait() {
+    public Duration traceWait() {
         return traceWait(configuration);
     }
 
@@ -219,7 +219,7 @@ public record ShellOptions(
     }
 
     /// How values are shown.
-    DisplayStyle style(ZoneId zone) {
+    public DisplayStyle style(ZoneId zone) {
         return style(configuration, zone);
     }
 

@@ -1,5 +1,7 @@
 package io.helenus.shell;
 
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.client.CqlClient;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultProtocolVersion;
 import com.datastax.oss.driver.api.core.type.DataType;
@@ -18,7 +20,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// A server that knows a few statements by heart. USE works; what it does not know gives no rows.
-final class FakeClient implements CqlClient {
+public final class FakeClient implements CqlClient {
     /// Answers a statement.
     @FunctionalInterface
     interface Answer {
@@ -27,12 +29,12 @@ final class FakeClient implements CqlClient {
 
     private static final Pattern USE = Pattern.compile("(?i)USE\\s+\"?(\\w+)\"?\\s*;?");
 
-    final List<Request> requests = new ArrayList<>();
+    public final List<Request> requests = new ArrayList<>();
     boolean closed;
     private final Map<String, Answer> answers = new LinkedHashMap<>();
     private @Nullable String keyspace;
 
-    FakeClient() {
+    public FakeClient() {
         on(
                 "FROM system.local",
                 rows(
@@ -46,16 +48,16 @@ final class FakeClient implements CqlClient {
     }
 
     /// A later answer goes before an earlier one.
-    FakeClient on(String part, Page page) {
+    public FakeClient on(String part, Page page) {
         return on(part, _ -> page);
     }
 
-    FakeClient on(String part, Answer answer) {
+    public FakeClient on(String part, Answer answer) {
         answers.put(part, answer);
         return this;
     }
 
-    FakeClient failOn(String part, String line, String serverMessage) {
+    public FakeClient failOn(String part, String line, String serverMessage) {
         return on(
                 part,
                 _ -> {
@@ -80,7 +82,7 @@ final class FakeClient implements CqlClient {
         return nothing();
     }
 
-    List<String> statements() {
+    public List<String> statements() {
         return requests.stream().map(Request::cql).toList();
     }
 
@@ -114,7 +116,7 @@ final class FakeClient implements CqlClient {
     }
 
     /// Columns of type text.
-    static List<Column> columns(String keyspace, String table, String... names) {
+    public static List<Column> columns(String keyspace, String table, String... names) {
         return Arrays.stream(names)
                 .map(name -> new Column(keyspace, table, name, DataTypes.TEXT))
                 .toList();
@@ -124,7 +126,7 @@ final class FakeClient implements CqlClient {
         return new Column("ks", "t", name, type);
     }
 
-    static Page rows(List<Column> columns, List<? extends @Nullable Object>... rows) {
+    public static Page rows(List<Column> columns, List<? extends @Nullable Object>... rows) {
         return page(columns, null, List.of(), rows);
     }
 

@@ -2,6 +2,9 @@ package io.helenus.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.client.ShellVersion;
+import io.helenus.shell.client.ClientFactory;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import java.io.IOException;
 import java.nio.file.Files;

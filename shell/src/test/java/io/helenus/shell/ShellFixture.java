@@ -1,6 +1,7 @@
 package io.helenus.shell;
 
-import io.helenus.shell.ClientFactory.Target;
+import io.helenus.shell.client.ClientFactory;
+import io.helenus.shell.client.ClientFactory.Target;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.helenus.tools.records;
 
 import com.github.luben.zstd.ZstdInputStream;
-import io.helenus.shell.MarkedText;
+import io.helenus.shell.text.MarkedText;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;

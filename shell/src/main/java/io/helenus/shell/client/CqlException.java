@@ -1,0 +1,24 @@
+package io.helenus.shell.client;
+
+/// A statement failed, or a connection could not be made.
+///
+/// [#getMessage] is what the shell prints; `serverMessage` is only what the server said.
+public final class CqlException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final String serverMessage;
+
+    public CqlException(String message, String serverMessage, Throwable cause) {
+        super(message, cause);
+        this.serverMessage = serverMessage;
+    }
+
+    public CqlException(String message) {
+        super(message);
+        this.serverMessage = message;
+    }
+
+    public String serverMessage() {
+        return serverMessage;
+    }
+}

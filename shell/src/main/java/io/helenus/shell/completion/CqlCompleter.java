@@ -1,0 +1,175 @@
+package io.helenus.shell.completion;
+
+import io.helenus.shell.syntax.CommandParser;
+import io.helenus.shell.ShellEnvironment;
+import io.helenus.shell.syntax.StatementLineParser;
+import io.helenus.shell.client.SchemaNames;
+import io.helenus.shell.syntax.StatementCutter;
+import io.helenus.shell.syntax.LineCommands;
+import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.format.ControlCharacters;
+import io.helenus.cql.CqlParser;
+import io.helenus.cql.CqlWords;
+import io.helenus.cql.Expected;
+import io.helenus.shell.syntax.StatementCutter.Cut;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jline.reader.Candidate;
+import org.jline.reader.Completer;
+import org.jline.reader.LineReader;
+import org.jline.reader.ParsedLine;
+
+/// What Tab offers: the words that the grammar allows at the cursor, and names that the server knows, where
+/// they fit.
+public final class CqlCompleter implements Completer {
+    private static final String NAME = "(\"(?:[^\"]|\"\")*\"|\\w+)";
+    private static final Pattern KEYSPACE_AND_DOT = Pattern.compile(NAME + "\\.\\s*$");
+    private static final Pattern BEFORE_TABLE =
+            before("FROM|INTO|UPDATE|TABLE|TRUNCATE|ON|VIEW|COLUMNFAMILY");
+    private static final Pattern BEFORE_KEYSPACE = before("USE|KEYSPACE");
+    private static final Pattern BEFORE_TYPE = before("(?:DROP|ALTER)\\s+TYPE");
+    private static final Pattern BEFORE_INDEX = before("DROP\\s+INDEX");
+    private static final Pattern TABLE =
+            Pattern.compile(
+                    "\\b(?:FROM|INTO|UPDATE|ON|(?:ALTER|CREATE)\\s+TABLE)\\s+(?:"
+                            + NAME
+                            + "\\s*\\.\\s*)?"
+                            + NAME,
+                    Pattern.CASE_INSENSITIVE);
+
+    /// Stands among the expected words where a type may, which may also be the name of a class.
+    private static final String STRING = "a string";
+
+    private static final List<String> TYPES =
+            List.of(
+                    "ascii",
+                    "bigint",
+                    "blob",
+                    "boolean",
+                    "counter",
+                    "date",
+                    "decimal",
+                    "double",
+                    "duration",
+                    "float",
+                    "frozen",
+                    "inet",
+                    "int",
+                    "list",
+                    "map",
+                    "set",
+                    "smallint",
+                    "text",
+                    "time",
+                    "timestamp",
+                    "timeuuid",
+                    "tinyint",
+                    "tuple",
+                    "uuid",
+                    "varint",
+                    "vector");
+
+    private final TableOffers tables;
+    private final CommandOffers commands;
+
+    public CqlCompleter(ClientHolder holder, SchemaNames names, ShellEnvironment environment) {
+        tables = new TableOffers(holder, names);
+        commands = new CommandOffers(tables, environment);
+    }
+
+    private static Pattern before(String words) {
+        return Pattern.compile("\\b(?:" + words + ")\\s+$", Pattern.CASE_INSENSITIVE);
+    }
+
+    @Override
+    public void complete(LineReader reader, ParsedLine line, List<Candidate> candidates) {
+        String text = line.line();
+        int wordStart = line.cursor() - line.wordCursor();
+        boolean isInString = StatementLineParser.isInString(text, line.cursor());
+        Cut before = StatementCutter.cut(text.substring(0, wordStart));
+        try {
+            String typed = line.word();
+            boolean isLowerCase = !isInString && !typed.isEmpty() && typed.equals(lower(typed));
+            for (String offer : offers(before.rest(), text)) {
+                if (ControlCharacters.hasUnsafe(offer)) {
+continue; // the terminal would interpret it
+}
+boolean isKeyword = Character.isUpperCase(offer.charAt(0));
+                String word = isLowerCase && isKeyword ? lower(offer) : offer;
+                // Without a blank after it where something else follows at once.
+                boolean isOpen = word.equals("'") || isInString;
+                candidates.add(new Candidate(word, word, null, null, null, null, !isOpen));
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static String lower(String word) {
+        return word.toLowerCase(Locale.ROOT);
+    }
+
+    /// @param before the statement up to the word
+    /// @param text everything typed, for the table that may stand after the cursor
+    List<String> offers(String before, String text) throws InterruptedException {
+        if (before.isBlank()) {
+            List<String> offers = new ArrayList<>(LineCommands.all());
+            addWords(offers, CqlParser.expectedAfter(""));
+            return offers;
+        }
+        Matcher qualified = KEYSPACE_AND_DOT.matcher(before);
+        if (qualified.find()) {
+            return tables.tables(qualified.group(1));
+        }
+        if (LineCommands.contains(CommandParser.firstWord(before))) {
+            return commands.after(before);
+        }
+        List<String> properties = PropertyOffers.after(before);
+        return properties == null ? cql(before, text) : properties;
+    }
+
+    private List<String> cql(String before, String text) throws InterruptedException {
+        List<String> offers = new ArrayList<>();
+        Expected expected = CqlParser.expectedAfter(before);
+        if (expected.name() && expected.words().contains(STRING)) {
+            offers.addAll(TYPES);
+            offers.addAll(tables.types());
+            return offers;
+        }
+        addWords(offers, expected);
+        if (BEFORE_KEYSPACE.matcher(before).find()) {
+            offers.addAll(tables.keyspaces());
+        } else if (BEFORE_TYPE.matcher(before).find()) {
+            offers.addAll(tables.types());
+        } else if (BEFORE_INDEX.matcher(before).find()) {
+            offers.addAll(tables.indexes());
+        } else if (BEFORE_TABLE.matcher(before).find()) {
+            offers.addAll(tables.tables());
+        } else if (expected.name()) {
+            offers.addAll(columns(before, text));
+        }
+        return offers;
+    }
+
+    /// Words, but no symbols: those are typed as fast as they are chosen.
+    private static void addWords(List<String> offers, Expected expected) {
+        for (String word : expected.words()) {
+            if (Character.isLetter(word.charAt(0)) && word.indexOf(' ') < 0) {
+                offers.add(word);
+            }
+        }
+    }
+
+    private List<String> columns(String before, String text) throws InterruptedException {
+        Matcher table = TABLE.matcher(text);
+        return table.find()
+                ? ColumnOffers.fitting(before, tables.columns(table.group(1), table.group(2)))
+                        .stream()
+                        .map(CqlWords::identifier)
+                        .toList()
+                : List.of();
+    }
+}

@@ -1,0 +1,178 @@
+package io.helenus.shell.completion;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// What Tab offers after WITH: the options of tables and keyspaces, and their values.
+final class PropertyOffers {
+    private static final Pattern BEFORE_NAME =
+            Pattern.compile(
+                    "\\b(KEYSPACE|TABLE|COLUMNFAMILY|VIEW)\\b.*\\b(WITH|AND)\\s+$",
+                    Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    private static final Pattern BEFORE_VALUE = Pattern.compile("(\\w+)\\s*=\\s*('?)$");
+    private static final Pattern IN_MAP = Pattern.compile("(\\w+)\\s*=\\s*\\{([^}]*)$");
+    private static final Pattern MAP_VALUE = Pattern.compile("'(\\w+)'\\s*:\\s*'?$");
+    private static final Pattern CLASS = Pattern.compile("'class'\\s*:\\s*'([\\w.]+)'");
+    private static final String OF_ALL = "";
+
+    private static final List<String> KEYSPACE = List.of("durable_writes", "replication");
+    private static final List<String> TABLE =
+            List.of(
+                    "additional_write_policy",
+                    "bloom_filter_fp_chance",
+                    "caching",
+                    "cdc",
+                    "comment",
+                    "compaction",
+                    "compression",
+                    "crc_check_chance",
+                    "default_time_to_live",
+                    "gc_grace_seconds",
+                    "max_index_interval",
+                    "memtable",
+                    "memtable_flush_period_in_ms",
+                    "min_index_interval",
+                    "read_repair",
+                    "speculative_retry");
+
+    private static final Map<String, List<String>> VALUES =
+            Map.of(
+                    "additional_write_policy", List.of("'99p'", "'ALWAYS'", "'NEVER'"),
+                    "speculative_retry", List.of("'99p'", "'ALWAYS'", "'NEVER'"),
+                    "read_repair", List.of("'BLOCKING'", "'NONE'"),
+                    "memtable", List.of("'default'"),
+                    "cdc", List.of("true", "false"),
+                    "durable_writes", List.of("true", "false"),
+                    "replication", List.of("{'class':"),
+                    "compaction", List.of("{'class':"),
+                    "compression", List.of("{'class':"),
+                    "caching", List.of("{'keys':"));
+
+    /// Of an option that is a map: its classes, or the names that it always has.
+    private static final Map<String, List<String>> CLASSES =
+            Map.of(
+                    "replication", List.of("NetworkTopologyStrategy", "SimpleStrategy"),
+                    "compaction",
+                            List.of(
+                                    "LeveledCompactionStrategy",
+                                    "SizeTieredCompactionStrategy",
+                                    "TimeWindowCompactionStrategy",
+                                    "UnifiedCompactionStrategy"),
+                    "compression",
+                            List.of(
+                                    "DeflateCompressor",
+                                    "LZ4Compressor",
+                                    "NoopCompressor",
+                                    "SnappyCompressor",
+                                    "ZstdCompressor"));
+
+    /// What may stand in a map: by option, and by class.
+    private static final Map<String, List<String>> KEYS =
+            Map.of(
+                    "replication", List.of("replication_factor"),
+                    "caching", List.of("keys", "rows_per_partition"),
+                    "compression", List.of("chunk_length_in_kb", "enabled"),
+                    "compaction",
+                            List.of(
+                                    "enabled",
+                                    "log_all",
+                                    "only_purge_repaired_tombstones",
+                                    "tombstone_compaction_interval",
+                                    "tombstone_threshold",
+                                    "unchecked_tombstone_compaction"),
+                    "ZstdCompressor", List.of("compression_level"),
+                    "LeveledCompactionStrategy", List.of("fanout_size", "sstable_size_in_mb"),
+                    "SizeTieredCompactionStrategy",
+                            List.of(
+                                    "bucket_high",
+                                    "bucket_low",
+                                    "max_threshold",
+                                    "min_sstable_size",
+                                    "min_threshold"),
+                    "TimeWindowCompactionStrategy",
+                            List.of(
+                                    "compaction_window_size",
+                                    "compaction_window_unit",
+                                    "max_threshold",
+                                    "min_threshold",
+                                    "timestamp_resolution"),
+                    "UnifiedCompactionStrategy",
+                            List.of(
+                                    "base_shard_count",
+                                    "expired_sstable_check_frequency_seconds",
+                                    "scaling_parameters",
+                                    "target_sstable_size"));
+
+    private static final Map<String, List<String>> KEY_VALUES =
+            Map.of(
+                    "keys", List.of("ALL", "NONE"),
+                    "rows_per_partition", List.of("ALL", "NONE"),
+                    "compaction_window_unit", List.of("MINUTES", "HOURS", "DAYS"),
+                    "enabled", List.of("true", "false"),
+                    "log_all", List.of("true", "false"));
+
+    private PropertyOffers() {}
+
+    /// Null if no option or value can stand there.
+    ///
+    /// @param before the statement up to the word
+    static @Nullable List<String> after(String before) {
+        Matcher map = IN_MAP.matcher(before);
+        if (map.find()) {
+            return inMap(map.group(1).toLowerCase(Locale.ROOT), map.group(2));
+        }
+        Matcher value = BEFORE_VALUE.matcher(before);
+        if (value.find()) {
+            List<String> values = VALUES.get(value.group(1).toLowerCase(Locale.ROOT));
+            return values == null ? null : within(value.group(2), values);
+        }
+        Matcher name = BEFORE_NAME.matcher(before);
+        if (!name.find()) {
+            return null;
+        }
+        return name.group(1).equalsIgnoreCase("KEYSPACE") ? KEYSPACE : TABLE;
+    }
+
+    private static List<String> inMap(String option, String inside) {
+        String quote = inside.endsWith("'") ? "'" : OF_ALL;
+        Matcher value = MAP_VALUE.matcher(inside);
+        if (value.find()) {
+            String key = value.group(1);
+            List<String> values =
+                    key.equals("class")
+                            ? CLASSES.getOrDefault(option, List.of())
+                            : KEY_VALUES.getOrDefault(key, List.of());
+            return within(quote, quoted(values));
+        }
+        List<String> keys = new ArrayList<>();
+        Matcher chosen = CLASS.matcher(inside);
+        if (chosen.find()) {
+            String name = chosen.group(1);
+            keys.addAll(KEYS.getOrDefault(name.substring(name.lastIndexOf('.') + 1), List.of()));
+        } else if (CLASSES.containsKey(option)) {
+            keys.add("class");
+        }
+        keys.addAll(KEYS.getOrDefault(option, List.of()));
+        keys.removeIf(key -> inside.contains("'" + key + "'"));
+        return within(quote, quoted(keys));
+    }
+
+    private static List<String> quoted(List<String> words) {
+        return words.stream().map(word -> "'" + word + "'").toList();
+    }
+
+    /// Without the quote that stands there already.
+    private static List<String> within(String quote, List<String> words) {
+        return quote.isEmpty()
+                ? words
+                : words.stream()
+                        .filter(word -> word.startsWith(quote))
+                        .map(word -> word.substring(1))
+                        .toList();
+    }
+}

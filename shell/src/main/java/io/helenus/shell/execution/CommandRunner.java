@@ -1,0 +1,300 @@
+package io.helenus.shell.execution;
+
+import io.helenus.shell.text.TextFiles;
+import io.helenus.shell.ShellOptions;
+import io.helenus.shell.ShellEnvironment;
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.client.SchemaNames;
+import io.helenus.shell.syntax.Command;
+import io.helenus.shell.client.ShellVersion;
+import io.helenus.shell.syntax.CommandException;
+import io.helenus.shell.client.ClientHolder;
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import io.helenus.shell.client.ClientFactory.Target;
+import io.helenus.shell.client.ClientHolder.ServerInfo;
+import io.helenus.shell.format.NameColumns;
+import io.helenus.shell.format.Paint;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Carries out one [Command]. The words of its answers are those of `cqlsh`.
+public final class CommandRunner {
+    private static final int HISTORY_SHOWN = 50;
+
+    private final ClientHolder holder;
+    private final Settings settings;
+    private final Output output;
+    private final SchemaNames names;
+    private final Dialog dialog;
+    private final StatementRunner statements;
+    private final Describer describer;
+    private final Traces traces;
+    private final CopyRunner copies;
+    private final ShellEnvironment environment;
+    private int historyShown = HISTORY_SHOWN;
+
+    public CommandRunner(
+            ClientHolder holder,
+            Output output,
+            Dialog dialog,
+            ShellEnvironment environment,
+            ShellOptions options) {
+        this.holder = holder;
+        this.settings = new Settings();
+        this.output = output;
+        this.names = new SchemaNames(holder);
+        this.dialog = dialog;
+        this.traces =
+                new Traces(
+                        holder,
+                        output,
+                        environment.nanoTime(),
+                        environment.pause(),
+                        options.traceWait());
+        this.statements =
+                new StatementRunner(
+                        holder, settings, output, names, traces, dialog, options.debug());
+        this.describer = new Describer(holder, output);
+        this.copies = new CopyRunner(holder, settings, output, this::path, options.configuration());
+        this.environment = environment;
+    }
+
+    public SchemaNames names() {
+        return names;
+    }
+
+    /// @param typed whether it comes from somebody at a terminal
+    /// @param source runs a file
+    /// @param data what follows the command
+    /// @return false if the input that this came from is to be left
+    /// @throws CommandException if the command names a file that cannot be one
+    public boolean run(Command command, boolean typed, SourceRunner source, DataLines data)
+            throws CommandException, InterruptedException {
+        switch (command) {
+            case Command.Statement(String cql) -> statements.run(cql, typed);
+            case Command.Describe describe -> describer.run(describe);
+            case Command.Help(List<String> topics) -> help(topics);
+            case Command.Copy copy -> copies.run(copy, data);
+            case Command.Consistency(ConsistencyLevel level) -> consistency(level);
+            case Command.SerialConsistency(ConsistencyLevel level) -> serialConsistency(level);
+            case Command.Paging(Boolean on, Integer pageSize) -> paging(on, pageSize);
+            case Command.Expand(Boolean on) ->
+                    turn("EXPAND", settings.expand, on, state -> settings.expand = state);
+            case Command.Tracing(Boolean on) ->
+                    turn("TRACING", settings.tracing, on, state -> settings.tracing = state);
+            case Command.ShowVersion() -> showVersion(holder.info());
+            case Command.ShowHost() -> showHost(holder.info());
+            case Command.ShowSession(var id) -> traces.show(id, false);
+            case Command.ShowReplicas(String token, String keyspace) -> replicas(token, keyspace);
+            case Command.Unicode() -> {}
+            case Command.Source(String file) -> source.run(path(file));
+            case Command.CaptureTo(String file) -> capture(path(file));
+            case Command.CaptureOff() -> captureOff();
+            case Command.CaptureState() -> {
+                Path file = output.capturedTo();
+                output.say(
+                        file == null
+                                ? "Currently not capturing query output."
+                                : "Currently capturing query output to '" + file + "'.");
+            }
+            case Command.Clear() -> dialog.clear();
+            case Command.History(Integer count) -> history(count);
+            case Command.Login(String username, String password) -> login(username, password);
+            case Command.Exit() -> {
+                return false;
+            }
+        }
+        output.flush();
+        return true;
+    }
+
+    /// Runs a file of statements.
+    @FunctionalInterface
+    public interface SourceRunner {
+        void run(Path file) throws InterruptedException;
+    }
+
+    private Path path(String file) throws CommandException {
+        try {
+            return environment.path(file);
+        } catch (InvalidPathException e) { // without a locale of UTF-8, any that is not ASCII
+            throw new CommandException(
+                    "'%s' is no name of a file here: %s".formatted(file, e.getReason()));
+        }
+    }
+
+    private void topics(String title, List<String> names) {
+        output.say(title);
+        output.say("=".repeat(title.length()));
+        NameColumns.of(names).forEach(output::say);
+        output.say("");
+    }
+
+    private void help(List<String> topics) {
+        if (topics.isEmpty()) {
+            output.say("");
+            topics("Documented shell commands:", HelpTexts.commands());
+            topics("CQL help topics:", HelpTexts.statements());
+            return;
+        }
+        for (String topic : topics) {
+            String text = HelpTexts.of(topic);
+            if (text == null) {
+                output.error("*** No help on " + topic);
+            } else {
+                output.say("");
+                text.lines().forEach(output::say);
+                output.say("");
+            }
+        }
+    }
+
+    private void consistency(@Nullable ConsistencyLevel level) {
+        if (level == null) {
+            output.say("Current consistency level is " + settings.consistency.name() + ".");
+            return;
+        }
+        settings.consistency = level;
+        output.say("Consistency level set to " + level.name() + ".");
+    }
+
+    private void serialConsistency(@Nullable ConsistencyLevel level) {
+        if (level == null) {
+            output.say(
+                    "Current serial consistency level is "
+                            + settings.serialConsistency.name()
+                            + ".");
+            return;
+        }
+        settings.serialConsistency = level;
+        output.say("Serial consistency level set to " + level.name() + ".");
+    }
+
+    private void paging(@Nullable Boolean on, @Nullable Integer pageSize) {
+        if (pageSize != null) {
+            settings.paging = true;
+            settings.pageSize = pageSize;
+        } else {
+            turn("PAGING", settings.paging, on, state -> settings.paging = state);
+        }
+        if (settings.paging) {
+            output.say("Page size: " + settings.pageSize);
+        } else {
+            settings.pageSize = Settings.DEFAULT_PAGE_SIZE;
+        }
+    }
+
+    /// @param on null only asks
+    private void turn(
+            String command, boolean state, @Nullable Boolean on, Consumer<Boolean> setter) {
+        if (on == null) {
+            output.say(command + " is " + onOff(state));
+        } else if (on == state) {
+            output.say(command + " is already " + onOff(state));
+        } else {
+            setter.accept(on);
+            output.say(command + " set to " + onOff(on));
+        }
+    }
+
+    private static String onOff(boolean state) {
+        return state ? "ON" : "OFF";
+    }
+
+    /// What an interactive session begins with.
+    public void greet() throws InterruptedException {
+        ServerInfo info = holder.info();
+        showHost(info);
+        showVersion(info);
+        output.say("Use HELP for help.");
+        output.flush();
+    }
+
+    private void showHost(ServerInfo info) {
+        Target target = holder.target();
+        output.sayPainted("Connected to "
+                        + output.paint(info.clusterName(), Paint.CLUSTER_NAME)
+                        + " at "
+                        + target);
+    }
+
+    private void showVersion(ServerInfo info) {
+        output.say(
+                "[cqlsh helenus-%s | Cassandra %s | CQL spec %s | Native protocol v%d]"
+                        .formatted(
+                                ShellVersion.get(),
+                                info.releaseVersion(),
+                                info.cqlVersion(),
+                                holder.client().protocolVersion()));
+    }
+
+    private void replicas(String token, @Nullable String given)
+            throws CommandException, InterruptedException {
+        String keyspace = given == null ? holder.client().keyspace() : given;
+        if (keyspace == null) {
+            throw new CommandException("Not in any keyspace.");
+        }
+        output.say(
+                holder.client().replicas(keyspace, token).stream()
+                        .map(address -> "'" + address + "'")
+                        .collect(Collectors.joining(", ", "[", "]")));
+    }
+
+    private void capture(Path file) {
+        Path current = output.capturedTo();
+        if (current != null) {
+            output.error(
+                    "Already capturing output to " + current + ". Use CAPTURE OFF to disable.");
+            return;
+        }
+        try {
+            output.startCapture(file);
+            output.say("Now capturing query output to '" + file + "'.");
+        } catch (IOException e) {
+            output.error("Could not open '" + file + "' for append: " + TextFiles.reason(e));
+        }
+    }
+
+    private void captureOff() {
+        if (output.capturedTo() == null) {
+            output.notice("Not currently capturing output.");
+            return;
+        }
+        output.stopCapture();
+    }
+
+    
+
+    private void history(@Nullable Integer count) {
+        if (count != null) {
+            historyShown = count;
+        }
+        List<String> lines = dialog.history();
+        if (lines == null) {
+            output.error("There is no history without a terminal.");
+            return;
+        }
+        lines.subList(Math.max(0, lines.size() - historyShown), lines.size()).stream().flatMap(String::lines).forEach(output::say);
+    }
+
+    private void login(String username, @Nullable String given) {
+        String password = given == null ? dialog.password("Password: ") : given;
+        if (password == null) {
+            output.error("LOGIN needs a password: LOGIN user 'password'.");
+            return;
+        }
+        try {
+            holder.login(username, password);
+            names.forget();
+        } catch (CqlException e) {
+            output.error(String.valueOf(e.getMessage()));
+        }
+    }
+}

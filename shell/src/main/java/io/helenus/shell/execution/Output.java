@@ -1,0 +1,250 @@
+package io.helenus.shell.execution;
+
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.format.ControlCharacters;
+import io.helenus.shell.format.DisplayStyle;
+import io.helenus.shell.format.Paint;
+import io.helenus.shell.format.ValueFormatter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.ZoneId;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/// Where everything that the shell says goes: results to the console or to the file of CAPTURE, other
+/// answers to the console, errors to the error stream. Belongs to the shell's thread.
+public final class Output {
+    private record Capture(Path file, PrintWriter writer) {}
+
+    private final PrintWriter console;
+    private final PrintWriter errors;
+    private final OutputStream stream;
+    private final Charset charset;
+    private final DisplayStyle style;
+    private final boolean color;
+    private @Nullable Capture capture;
+    private @Nullable String place;
+    private boolean failed;
+    private boolean marksPlaces;
+    private boolean redraws;
+private boolean isTerminal;
+private boolean hasWarnedOfControls;
+    private boolean isProgressOpen;
+
+    /// @param stream what the console writes to
+    public Output(
+            PrintWriter console,
+            PrintWriter errors,
+            OutputStream stream,
+            Charset charset,
+            DisplayStyle style,
+            boolean color) {
+        this.stream = stream;
+        this.console = console;
+        this.errors = errors;
+        this.charset = charset;
+        this.style = style;
+        this.color = color;
+    }
+
+    /// For values that go where results go: no colours in a captured file.
+    ValueFormatter formatter() {
+        return new ValueFormatter(charset, style, color && capture == null);
+    }
+
+    public boolean color() {
+        return color;
+    }
+
+    ZoneId zone() {
+        return style.zone();
+    }
+
+    /// A line of a statement's result, which the caller has escaped: it may have colours.
+    void result(String line) {
+        Capture current = capture;
+        PrintWriter to = current == null ? console : current.writer;
+        to.print(line);
+        to.print('\n');
+    }
+
+    /// A statement of DESCRIBE. CQL has no escapes, so a file or pipe gets the exact text, which recreates
+/// the schema; only a terminal gets escapes.
+void statement(String cql) {
+String shown = ControlCharacters.escapeStatement(cql);
+if (isTerminal && capture == null) {
+result(shown);
+return;
+}
+result(cql);
+if (!hasWarnedOfControls && ControlCharacters.hasUnsafe(cql.replace("\n", "").replace("\r", ""))) {
+hasWarnedOfControls = true;
+notice("Warning: the schema contains control characters; they were written unescaped so that the output can recreate it.");
+}
+}
+
+/// Notes that the console is a terminal.
+public void onTerminal() { isTerminal = true; }
+
+boolean isTerminal() { return isTerminal; }
+
+/// What the server says beside a result.
+    public void warnings(Collection<String> warnings) {
+        if (warnings.isEmpty()) {
+            return;
+        }
+        result("");
+        result("Warnings :");
+        for (String warning : warnings) {
+            result(ControlCharacters.escape(warning));
+            result("");
+        }
+    }
+
+    /// Says that somebody looks at a terminal that can begin a line again.
+    public void redraws() {
+        redraws = true;
+    }
+
+    /// How far something is: a line in place of the one before, or else only the last of them.
+    void progress(String line, boolean isLast) {
+        if (redraws) {
+            console.print("\r" + line);
+            console.flush();
+            isProgressOpen = true;
+        } else if (isLast) {
+            say(line);
+        }
+    }
+
+    private void endProgress() {
+        if (isProgressOpen) {
+            isProgressOpen = false;
+            console.print('\n');
+        }
+    }
+
+    /// For bytes that are no text of the shell, once what it has said is flushed. Not to be closed.
+    public OutputStream stream() {
+        return stream;
+    }
+
+    /// A line that is no result: it is shown although results are captured.
+    public void say(String line) {
+sayPainted(ControlCharacters.escape(line));
+}
+
+/// As [#say], for a line whose variable parts went through [#paint].
+void sayPainted(String line) { endProgress();
+        console.print(line);
+        console.print('\n');
+    }
+
+    /// Escapes control characters, and adds a colour if colours are on.
+String paint(String text, Paint paint) {
+String safe = ControlCharacters.escape(text);
+return color ? paint.apply(safe) : safe;
+    }
+
+    /// Shows where in a statement an error is: for people, while programs know the other lines.
+    public void markPlaces() {
+        marksPlaces = true;
+    }
+
+    boolean marksPlaces() {
+        return marksPlaces;
+    }
+
+    /// What could not be done. The shell's exit code will say so.
+    public void error(String text) {
+        failed = true;
+        notice(text);
+    }
+
+    /// A failed statement or connection.
+    ///
+    /// @param debug whether to say where it came from
+    public void failure(CqlException failure, boolean debug) {
+        error(String.valueOf(failure.getMessage()));
+        if (debug) {
+            StringWriter text = new StringWriter();
+            failure.printStackTrace(new PrintWriter(text));
+            text.toString().lines().forEach(this::errorDetail);
+        }
+    }
+
+    /// For the error stream, but nothing that failed.
+    public void notice(String text) {
+        endProgress();
+        console.flush();
+        errors.print(paint(place == null ? text : place + ":" + text, Paint.ERROR));
+        errors.print('\n');
+        errors.flush();
+    }
+
+    /// A line that belongs to the error before it.
+    void errorDetail(String text) {
+        errors.print(paint(text, Paint.ERROR));
+        errors.print('\n');
+        errors.flush();
+    }
+
+    /// Where the statements come from now, `file:line`, null if they are typed.
+    public void at(@Nullable String newPlace) {
+        place = newPlace;
+    }
+
+    public @Nullable String place() {
+        return place;
+    }
+
+    public boolean failed() {
+        return failed;
+    }
+
+    @Nullable Path capturedTo() {
+        Capture current = capture;
+        return current == null ? null : current.file;
+    }
+
+    void startCapture(Path file) throws IOException {
+        capture =
+                new Capture(
+                        file,
+                        new PrintWriter(
+                                Files.newBufferedWriter(
+                                        file,
+                                        charset,
+                                        StandardOpenOption.CREATE,
+                                        StandardOpenOption.APPEND)));
+    }
+
+    public void stopCapture() {
+        Capture current = capture;
+        capture = null;
+        if (current != null) {
+            current.writer.close();
+            if (current.writer.checkError()) {
+                error("Could not write everything to '" + current.file + "'.");
+            }
+        }
+    }
+
+    public void flush() {
+        console.flush();
+        Capture current = capture;
+        if (current != null) {
+            current.writer.flush();
+        }
+    }
+
+    public PrintWriter console() {
+        return console;
+    }
+}

@@ -1,0 +1,86 @@
+package io.helenus.shell.input;
+
+import io.helenus.shell.execution.Output;
+import io.helenus.shell.syntax.StatementCutter;
+import io.helenus.shell.execution.DataLines;
+import io.helenus.cql.StatementSplitter.Open;
+import io.helenus.shell.syntax.StatementCutter.Cut;
+import io.helenus.shell.syntax.StatementCutter.Piece;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// Statements from a file or a pipe: each is run as soon as it is complete, so that a program can
+/// hold the other end. COPY may take the lines after it.
+///
+/// An error is at the line that would be read next, as `cqlsh` counts; what `-e` gives is line 1.
+public final class BatchInput implements DataLines {
+    private final BufferedReader reader;
+    private final String name;
+    private final @Nullable DataLines data;
+    private int line = 1; // the next one
+
+    /// @param name for error messages
+    public BatchInput(BufferedReader reader, String name) {
+        this(reader, name, null);
+    }
+
+    /// @param data where COPY finds lines if not after its statement, which then are no lines of a file
+    public BatchInput(BufferedReader reader, String name, @Nullable DataLines data) {
+        this.reader = reader;
+        this.name = name;
+        this.data = data;
+    }
+
+    public void run(Interpreter interpreter, Output output) throws IOException, InterruptedException {
+        StringBuilder pending = new StringBuilder();
+        Open open = Open.NOTHING;
+        for (String text = reader.readLine(); text != null; text = reader.readLine()) {
+            line++;
+            pending.append(text).append('\n');
+            if (!mayEnd(open, text)) {
+                continue;
+            }
+            Cut cut = StatementCutter.cut(pending.toString());
+            for (Piece piece : cut.complete()) {
+                if (!interpreter.run(piece.text(), place(), data == null ? this : data)) {
+                    return;
+                }
+            }
+            pending.setLength(0);
+            pending.append(cut.rest());
+            open = cut.open();
+        }
+        if (!pending.toString().isBlank()) {
+            output.at(place());
+            output.error("Incomplete statement at end of file");
+            output.at(null);
+        }
+    }
+
+    private String place() {
+        return name + ":" + (data == null ? line : 1);
+    }
+
+    /// Whether what is pending can end with this line. Spares long batches and strings a look at all
+    /// of them after each line.
+    private static boolean mayEnd(Open open, String line) {
+        return switch (open) {
+            case NOTHING -> true;
+            case STATEMENT -> line.indexOf(';') >= 0;
+            case BATCH -> line.toUpperCase(Locale.ROOT).contains("BATCH");
+            case STRING -> line.indexOf('\'') >= 0;
+            case NAME -> line.indexOf('"') >= 0;
+            case DOLLAR_STRING -> line.indexOf('$') >= 0;
+            case COMMENT -> line.indexOf('/') >= 0;
+        };
+    }
+
+    @Override
+    public @Nullable String next() throws IOException {
+        String text = reader.readLine();
+        line += text == null ? 0 : 1;
+        return text;
+    }
+}

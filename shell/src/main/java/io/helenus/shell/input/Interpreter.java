@@ -1,0 +1,74 @@
+package io.helenus.shell.input;
+
+import io.helenus.shell.execution.Output;
+import io.helenus.shell.syntax.CommandParser;
+import io.helenus.shell.text.TextFiles;
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.execution.CommandRunner;
+import io.helenus.shell.execution.DataLines;
+import io.helenus.shell.text.UndecodableTextException;
+import io.helenus.shell.syntax.CommandException;
+import io.helenus.shell.execution.CommandRunner.SourceRunner;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+
+/// Runs one statement or command after the other, wherever they come from, and reports what failed.
+public final class Interpreter {
+    /// Files that source each other are stopped here.
+    private static final int SOURCE_DEPTH_MAX = 32;
+
+    private final CommandRunner commands;
+    private final Output output;
+    private final Charset fileCharset;
+    private final boolean debug;
+    private int sourceDepth;
+
+    /// @param fileCharset of files without a byte order mark
+    public Interpreter(CommandRunner commands, Output output, Charset fileCharset, boolean debug) {
+        this.commands = commands;
+        this.output = output;
+        this.fileCharset = fileCharset;
+        this.debug = debug;
+    }
+
+    /// @param place where it stands, `file:line`, null if somebody typed it
+    /// @param data what follows it
+    /// @return false if the input that this came from is to be left
+    public boolean run(String text, @Nullable String place, DataLines data) throws InterruptedException {
+        String before = output.place();
+        output.at(place);
+        try {
+            SourceRunner source = this::source;
+            return commands.run(CommandParser.parse(text), place == null, source, data);
+        } catch (CommandException e) {
+            output.error(String.valueOf(e.getMessage()));
+        } catch (CqlException e) {
+            output.failure(e, debug);
+        } finally {
+            output.at(before);
+        }
+        return true;
+    }
+
+    private void source(Path file) throws InterruptedException {
+        if (sourceDepth == SOURCE_DEPTH_MAX) {
+            output.error(
+                    "SOURCE '%s' is %d files deep: do they source each other?"
+                            .formatted(file, SOURCE_DEPTH_MAX));
+            return;
+        }
+        sourceDepth++;
+        try (BufferedReader reader = TextFiles.open(file, fileCharset)) {
+            new BatchInput(reader, file.toString()).run(this, output);
+        } catch (UndecodableTextException e) {
+            output.error(file + ":" + e.getMessage());
+        } catch (IOException e) {
+            output.error("Could not open '" + file + "': " + TextFiles.reason(e));
+        } finally {
+            sourceDepth--;
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.helenus.shell.syntax;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// The first words of what is for the shell. All but COPY end at the end of their line without a semicolon.
+public final class LineCommands {
+    private static final Set<String> WORDS =
+            Set.of(
+                    "?",
+                    "CAPTURE",
+                    "CLEAR",
+                    "CLS",
+                    "CONSISTENCY",
+                    "DEBUG",
+                    "DESC",
+                    "DESCRIBE",
+                    "EXIT",
+                    "EXPAND",
+                    "HELP",
+                    "HISTORY",
+                    "LOGIN",
+                    "PAGING",
+                    "QUIT",
+                    "SERIAL",
+                    "SHOW",
+                    "SOURCE",
+                    "TRACING",
+                    "UNICODE");
+
+    private static final String COPY = "COPY";
+    private static final String USE = "USE";
+
+    private LineCommands() {}
+
+    /// @param line from its first word
+    static boolean endsItsLine(String line) {
+        String first = CommandParser.firstWord(line);
+        // USE alone is a statement that goes on in the next line.
+        return WORDS.contains(first)
+                || (first.equals(USE)
+                        && !CommandParser.firstWord(line.substring(USE.length())).isEmpty());
+    }
+
+    public static boolean contains(String word) {
+        String upper = word.toUpperCase(Locale.ROOT);
+        return WORDS.contains(upper) || upper.equals(COPY);
+    }
+
+    /// In alphabetical order.
+    public static List<String> all() {
+        return Stream.concat(WORDS.stream(), Stream.of(COPY)).sorted().toList();
+    }
+}

@@ -1,0 +1,39 @@
+package io.helenus.shell.text;
+
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/// Opens files of statements: those with a byte order mark by what it says, others in an encoding that
+/// is given. What is not text in it is refused, and never replaced.
+public final class TextFiles {
+    private TextFiles() {}
+
+    /// Looks through a regular file first, so that no half of it is run.
+    ///
+    /// @throws UndecodableTextException if it is not text
+    public static BufferedReader open(Path file, Charset charset) throws IOException {
+        if (Files.isRegularFile(file)) {
+            try (BufferedReader all = open(Files.newInputStream(file), charset)) {
+                long _ = all.transferTo(Writer.nullWriter());
+            }
+        }
+        return open(Files.newInputStream(file), charset);
+    }
+
+    /// The reader throws an [UndecodableTextException] where the text ends to be some.
+    public static BufferedReader open(InputStream stream, Charset charset) throws IOException {
+        byte[] head = stream.readNBytes(MarkedText.HEAD_BYTES);
+        MarkedText text = MarkedText.of(head, charset);
+        return new BufferedReader(new StrictReader(stream, head, text.markBytes(), text.charset()));
+    }
+
+    /// Describes a failure; the file system's own message is often just the file's name.
+    public static String reason(IOException error) { return switch (error) { case NoSuchFileException _ -> "no such file or folder"; case AccessDeniedException _ -> "permission denied"; default -> String.valueOf(error.getMessage()); }; }
+}
