@@ -303,7 +303,7 @@ assertThat(console.err()).contains("a\\nb\\x1b[2J").hasLineCount(1);
                           RELEASE_VERSION:4:5\\.0\\.6
                           SCHEMA:5:[0-9a-f-]{36}
                           METADATA_EPOCH:6:\\d+
-                          NET_VERSION:7:2
+                          NET_VERSION:7:3
                           LOAD:8:0
                           RPC_READY:9:false
                           STATUS:\\d+:NORMAL,-?\\d+
