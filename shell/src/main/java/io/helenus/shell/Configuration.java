@@ -1,7 +1,7 @@
 package io.helenus.shell;
 
-import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.ShellOptions.InvalidOptionException;
+import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

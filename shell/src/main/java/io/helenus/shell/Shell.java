@@ -1,22 +1,22 @@
 package io.helenus.shell;
 
-import io.helenus.shell.execution.Output;
-import io.helenus.shell.input.Interpreter;
-import io.helenus.shell.execution.Dialog;
-import io.helenus.shell.text.TextFiles;
-import io.helenus.shell.completion.CqlCompleter;
-import io.helenus.shell.input.InteractiveInput;
-import io.helenus.shell.input.PlainInput;
-import io.helenus.shell.client.CqlException;
-import io.helenus.shell.input.Prompts;
-import io.helenus.shell.client.DriverClient;
-import io.helenus.shell.execution.CommandRunner;
-import io.helenus.shell.text.UndecodableTextException;
-import io.helenus.shell.input.BatchInput;
-import io.helenus.shell.input.Conversation;
-import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.ClientFactory.Target;
+import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.client.DriverClient;
+import io.helenus.shell.completion.CqlCompleter;
+import io.helenus.shell.execution.CommandRunner;
+import io.helenus.shell.execution.Dialog;
+import io.helenus.shell.execution.Output;
+import io.helenus.shell.input.BatchInput;
+import io.helenus.shell.input.Conversation;
+import io.helenus.shell.input.InteractiveInput;
+import io.helenus.shell.input.Interpreter;
+import io.helenus.shell.input.PlainInput;
+import io.helenus.shell.input.Prompts;
+import io.helenus.shell.text.TextFiles;
+import io.helenus.shell.text.UndecodableTextException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -264,8 +264,11 @@ public final class Shell {
                         options.encoding(),
                         options.style(zone()),
                         color());
-        if (environment.outputIsTerminal()) { output.onTerminal(); }
-if (environment.outputIsTerminal() && !isPlainTerminal()) { output.redraws();
+        if (environment.outputIsTerminal()) {
+            output.onTerminal();
+        }
+        if (environment.outputIsTerminal() && !isPlainTerminal()) {
+            output.redraws();
         }
         return output;
     }

@@ -7,13 +7,13 @@ import static io.helenus.shell.FakeClient.page;
 import static io.helenus.shell.FakeClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.shell.client.ShellVersion;
-import io.helenus.shell.execution.HelpTexts;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import io.helenus.shell.client.CqlClient.Column;
 import io.helenus.shell.client.CqlClient.Page;
 import io.helenus.shell.client.CqlClient.Request;
+import io.helenus.shell.client.ShellVersion;
+import io.helenus.shell.execution.HelpTexts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

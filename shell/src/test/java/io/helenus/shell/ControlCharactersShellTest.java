@@ -23,16 +23,24 @@ class ControlCharactersShellTest {
     void start(@TempDir Path folder) {
         shell = new ShellFixture(folder);
         shell.client
-                .on("DESC TYPE ", rows(columns("", "", "create_statement"), List.of(TYPE.formatted(TEXT))))
-                .on("DESC TYPES", rows(columns("", "", "keyspace_name", "name"), List.of("ks", TEXT)))
-                .on("SELECT a", page(columns("ks", "t", TEXT), null, List.of("key " + TEXT), List.of(TEXT)))
+                .on(
+                        "DESC TYPE ",
+                        rows(columns("", "", "create_statement"), List.of(TYPE.formatted(TEXT))))
+                .on(
+                        "DESC TYPES",
+                        rows(columns("", "", "keyspace_name", "name"), List.of("ks", TEXT)))
+                .on(
+                        "SELECT a",
+                        page(columns("ks", "t", TEXT), null, List.of("key " + TEXT), List.of(TEXT)))
                 .failOn("SELECT b", "InvalidRequest: " + TEXT, TEXT);
     }
 
     @Test
     void warningsErrorsAndNamesAreEscaped() {
         assertThat(shell.run("SELECT a FROM t; SELECT b FROM t; DESC TYPES;")).isEqualTo(2);
-        assertThat(shell.out).contains("\nkey " + SHOWN + "\n", "\n" + SHOWN).doesNotContain("\u001b");
+        assertThat(shell.out)
+                .contains("\nkey " + SHOWN + "\n", "\n" + SHOWN)
+                .doesNotContain("\u001b");
         assertThat(shell.err).endsWith("InvalidRequest: " + SHOWN + "\n");
     }
 

@@ -1,13 +1,13 @@
 package io.helenus.shell;
 
-import io.helenus.shell.client.CqlException;
-import io.helenus.shell.client.CqlClient;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultProtocolVersion;
 import com.datastax.oss.driver.api.core.type.DataType;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import com.datastax.oss.driver.api.core.type.codec.TypeCodec;
 import com.datastax.oss.driver.api.core.type.codec.registry.CodecRegistry;
+import io.helenus.shell.client.CqlClient;
+import io.helenus.shell.client.CqlException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

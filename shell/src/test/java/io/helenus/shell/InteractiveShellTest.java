@@ -5,10 +5,10 @@ import static io.helenus.shell.FakeClient.followedBy;
 import static io.helenus.shell.FakeClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.shell.input.Prompts;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import io.helenus.shell.client.CqlClient.Column;
 import io.helenus.shell.client.CqlClient.Page;
+import io.helenus.shell.input.Prompts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,9 +5,9 @@ import static io.helenus.shell.FakeClient.followedBy;
 import static io.helenus.shell.FakeClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.shell.client.ShellVersion;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import io.helenus.shell.client.CqlClient.Column;
+import io.helenus.shell.client.ShellVersion;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,10 +2,10 @@ package io.helenus.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.datastax.oss.driver.api.core.type.DataTypes;
+import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.CqlException;
 import io.helenus.shell.client.ShellVersion;
-import io.helenus.shell.client.ClientFactory;
-import com.datastax.oss.driver.api.core.type.DataTypes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

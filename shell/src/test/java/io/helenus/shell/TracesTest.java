@@ -5,9 +5,9 @@ import static io.helenus.shell.FakeClient.page;
 import static io.helenus.shell.FakeClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.shell.client.CqlClient;
 import com.datastax.oss.driver.api.core.type.DataTypes;
 import com.datastax.oss.driver.api.core.uuid.Uuids;
+import io.helenus.shell.client.CqlClient;
 import io.helenus.shell.client.CqlClient.Column;
 import java.net.InetAddress;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.helenus.tools;
 
 import ch.qos.logback.classic.LoggerContext;
-import io.helenus.tools.output.EscapingLayout;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Settings;
 import io.helenus.sstable.file.ZstdLibrary;
+import io.helenus.tools.output.EscapingLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -87,10 +87,11 @@ final class NodeProcess implements AutoCloseable {
                 logDirectory(settings.dataDirectory(), context.variables()).toString());
         Optional<Path> configuration = context.configuration("logback.xml");
         if (System.getProperty(LOG_CONFIGURATION_PROPERTY) == null && configuration.isPresent()) {
-            System.setProperty(LOG_CONFIGURATION_PROPERTY, configuration.get().toString()); }
-if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
-EscapingLayout.install(log);
-}
+            System.setProperty(LOG_CONFIGURATION_PROPERTY, configuration.get().toString());
+        }
+        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext log) {
+            EscapingLayout.install(log);
+        }
     }
 
     /// Installed nodes log where the machine's other services do.

@@ -1,6 +1,5 @@
 package io.helenus.tools;
 
-import io.helenus.tools.output.LineStream;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.sstable.cache.BlockCache;
@@ -10,6 +9,7 @@ import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVerifier;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.RowCursor;
+import io.helenus.tools.output.LineStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -120,7 +120,12 @@ final class SstableCommand implements Command {
 
     @Override
     public int run(List<String> arguments, Context process) throws UsageException {
-Context context = new Context(new LineStream(process.out()), new LineStream(process.err()), process.variables(), process.home());
+        Context context =
+                new Context(
+                        new LineStream(process.out()),
+                        new LineStream(process.err()),
+                        process.variables(),
+                        process.home());
         if (arguments.contains("-h") || arguments.contains("--help")) {
             context.out().print(HELP);
             return DONE;

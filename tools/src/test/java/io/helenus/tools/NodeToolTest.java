@@ -81,12 +81,13 @@ class NodeToolTest {
     }
 
     @Test
-void controlCharactersAreEscaped() {
-assertThat(run("flush", "a\nb\u001b[2J")).isEqualTo(1);
-assertThat(console.err()).contains("a\\nb\\x1b[2J").hasLineCount(1);
-}
+    void controlCharactersAreEscaped() {
+        assertThat(run("flush", "a\nb\u001b[2J")).isEqualTo(1);
+        assertThat(console.err()).contains("a\\nb\\x1b[2J").hasLineCount(1);
+    }
 
-@Test void looksAfterDamagedFiles() {
+    @Test
+    void looksAfterDamagedFiles() {
         succeed("damaged");
         assertThat(console.out()).isEqualTo("No SSTable is known to be damaged\n");
         session.execute("INSERT INTO ks.t (k, v) VALUES (1, 'a')");

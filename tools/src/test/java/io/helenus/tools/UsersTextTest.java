@@ -22,7 +22,19 @@ class UsersTextTest {
         String tables = folder.resolve("out").toString();
 
         Console bulk = new Console();
-        assertThat(bulk.run("bulk", "write", "--schema", schema.toString(), "--table", "ks.t", "--input", input.toString(), "--output", tables)).isEqualTo(1);
+        assertThat(
+                        bulk.run(
+                                "bulk",
+                                "write",
+                                "--schema",
+                                schema.toString(),
+                                "--table",
+                                "ks.t",
+                                "--input",
+                                input.toString(),
+                                "--output",
+                                tables))
+                .isEqualTo(1);
         assertThat(bulk.out()).contains("Passed over    " + SHOWN, "int from '" + SHOWN + "'");
 
         Console dump = new Console();

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.coordinator.RequestTimeouts;
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SettingsTest {
     private static final long MIB = 1L << 20;
@@ -322,12 +322,14 @@ class SettingsTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"true", "True", "TRUE", "false", "False", "FALSE"})
-void booleansHaveEverySpellingOfYaml(String word) {
-assertThat(with("start_native_transport", word).nativeAddress().isPresent()).isEqualTo(Boolean.parseBoolean(word));
-}
+    @ValueSource(strings = {"true", "True", "TRUE", "false", "False", "FALSE"})
+    void booleansHaveEverySpellingOfYaml(String word) {
+        assertThat(with("start_native_transport", word).nativeAddress().isPresent())
+                .isEqualTo(Boolean.parseBoolean(word));
+    }
 
-@Test void anAssignmentHasAName() {
+    @Test
+    void anAssignmentHasAName() {
         assertThatThrownBy(() -> Settings.builder(MACHINE).assignment("=x").build())
                 .hasMessage("'=x' is not of the form name=value");
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class Cells {
     private Cells() {}
 
-    public static @Nullable ByteBuffer bytes(Page page, List<@Nullable ByteBuffer> row, String column) {
+    public static @Nullable ByteBuffer bytes(
+            Page page, List<@Nullable ByteBuffer> row, String column) {
         int index = page.indexOf(column);
         return index < 0 ? null : row.get(index);
     }
@@ -20,7 +21,8 @@ public final class Cells {
         return bytes == null ? null : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
-    public static @Nullable Integer number(Page page, List<@Nullable ByteBuffer> row, String column) {
+    public static @Nullable Integer number(
+            Page page, List<@Nullable ByteBuffer> row, String column) {
         ByteBuffer bytes = bytes(page, row, column);
         return bytes == null || bytes.remaining() != Integer.BYTES
                 ? null
@@ -28,7 +30,8 @@ public final class Cells {
     }
 
     /// Milliseconds since 1970.
-    public static @Nullable Long timestamp(Page page, List<@Nullable ByteBuffer> row, String column) {
+    public static @Nullable Long timestamp(
+            Page page, List<@Nullable ByteBuffer> row, String column) {
         ByteBuffer bytes = bytes(page, row, column);
         return bytes == null || bytes.remaining() != Long.BYTES
                 ? null

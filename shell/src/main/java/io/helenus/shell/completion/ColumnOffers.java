@@ -1,7 +1,7 @@
 package io.helenus.shell.completion;
 
-import io.helenus.shell.syntax.CommandParser;
 import io.helenus.shell.format.Paint;
+import io.helenus.shell.syntax.CommandParser;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;

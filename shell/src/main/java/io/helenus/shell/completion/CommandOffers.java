@@ -1,11 +1,11 @@
 package io.helenus.shell.completion;
 
-import io.helenus.shell.syntax.CommandParser;
-import io.helenus.shell.ShellEnvironment;
-import io.helenus.shell.syntax.StatementLineParser;
-import io.helenus.shell.execution.HelpTexts;
 import io.helenus.cql.CqlWords;
+import io.helenus.shell.ShellEnvironment;
 import io.helenus.shell.copy.CopyOption;
+import io.helenus.shell.execution.HelpTexts;
+import io.helenus.shell.syntax.CommandParser;
+import io.helenus.shell.syntax.StatementLineParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;

@@ -1,17 +1,17 @@
 package io.helenus.shell.completion;
 
-import io.helenus.shell.syntax.CommandParser;
-import io.helenus.shell.ShellEnvironment;
-import io.helenus.shell.syntax.StatementLineParser;
-import io.helenus.shell.client.SchemaNames;
-import io.helenus.shell.syntax.StatementCutter;
-import io.helenus.shell.syntax.LineCommands;
-import io.helenus.shell.client.ClientHolder;
-import io.helenus.shell.format.ControlCharacters;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlWords;
 import io.helenus.cql.Expected;
+import io.helenus.shell.ShellEnvironment;
+import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.client.SchemaNames;
+import io.helenus.shell.format.ControlCharacters;
+import io.helenus.shell.syntax.CommandParser;
+import io.helenus.shell.syntax.LineCommands;
+import io.helenus.shell.syntax.StatementCutter;
 import io.helenus.shell.syntax.StatementCutter.Cut;
+import io.helenus.shell.syntax.StatementLineParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -95,9 +95,9 @@ public final class CqlCompleter implements Completer {
             boolean isLowerCase = !isInString && !typed.isEmpty() && typed.equals(lower(typed));
             for (String offer : offers(before.rest(), text)) {
                 if (ControlCharacters.hasUnsafe(offer)) {
-continue; // the terminal would interpret it
-}
-boolean isKeyword = Character.isUpperCase(offer.charAt(0));
+                    continue; // the terminal would interpret it
+                }
+                boolean isKeyword = Character.isUpperCase(offer.charAt(0));
                 String word = isLowerCase && isKeyword ? lower(offer) : offer;
                 // Without a blank after it where something else follows at once.
                 boolean isOpen = word.equals("'") || isInString;

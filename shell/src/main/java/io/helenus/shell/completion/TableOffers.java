@@ -1,8 +1,8 @@
 package io.helenus.shell.completion;
 
-import io.helenus.shell.client.SchemaNames;
-import io.helenus.shell.client.ClientHolder;
 import io.helenus.cql.CqlWords;
+import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.client.SchemaNames;
 import io.helenus.shell.format.Paint;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -28,9 +28,9 @@ public interface CopyConsole {
     OutputStream standardOutput();
 
     /// Whether `STDOUT` is a terminal, which must not receive the control characters of values.
-boolean isTerminal();
+    boolean isTerminal();
 
-/// Of timestamps that name none.
+    /// Of timestamps that name none.
     ZoneId zone();
 
     /// What an error of the driver is, as `InvalidRequest: what the server said`.

@@ -1,23 +1,21 @@
 package io.helenus.shell.execution;
 
-import io.helenus.shell.text.TextFiles;
-import io.helenus.shell.ShellOptions;
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import io.helenus.shell.ShellEnvironment;
+import io.helenus.shell.ShellOptions;
+import io.helenus.shell.client.ClientFactory.Target;
+import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.client.ClientHolder.ServerInfo;
 import io.helenus.shell.client.CqlException;
 import io.helenus.shell.client.SchemaNames;
-import io.helenus.shell.syntax.Command;
 import io.helenus.shell.client.ShellVersion;
-import io.helenus.shell.syntax.CommandException;
-import io.helenus.shell.client.ClientHolder;
-import com.datastax.oss.driver.api.core.ConsistencyLevel;
-import io.helenus.shell.client.ClientFactory.Target;
-import io.helenus.shell.client.ClientHolder.ServerInfo;
 import io.helenus.shell.format.NameColumns;
 import io.helenus.shell.format.Paint;
+import io.helenus.shell.syntax.Command;
+import io.helenus.shell.syntax.CommandException;
+import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.InvalidPathException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
@@ -219,7 +217,8 @@ public final class CommandRunner {
 
     private void showHost(ServerInfo info) {
         Target target = holder.target();
-        output.sayPainted("Connected to "
+        output.sayPainted(
+                "Connected to "
                         + output.paint(info.clusterName(), Paint.CLUSTER_NAME)
                         + " at "
                         + target);
@@ -270,8 +269,6 @@ public final class CommandRunner {
         output.stopCapture();
     }
 
-    
-
     private void history(@Nullable Integer count) {
         if (count != null) {
             historyShown = count;
@@ -281,7 +278,9 @@ public final class CommandRunner {
             output.error("There is no history without a terminal.");
             return;
         }
-        lines.subList(Math.max(0, lines.size() - historyShown), lines.size()).stream().flatMap(String::lines).forEach(output::say);
+        lines.subList(Math.max(0, lines.size() - historyShown), lines.size()).stream()
+                .flatMap(String::lines)
+                .forEach(output::say);
     }
 
     private void login(String username, @Nullable String given) {

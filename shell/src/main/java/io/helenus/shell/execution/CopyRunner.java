@@ -1,15 +1,15 @@
 package io.helenus.shell.execution;
 
-import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.Cqlshrc;
-import io.helenus.shell.client.DriverErrors;
-import io.helenus.shell.syntax.CommandException;
 import io.helenus.shell.client.ClientHolder;
-import io.helenus.shell.syntax.Command.Copy;
+import io.helenus.shell.client.DriverErrors;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.shell.copy.TableCopier;
+import io.helenus.shell.syntax.Command.Copy;
+import io.helenus.shell.syntax.CommandException;
+import io.helenus.shell.text.TextFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
@@ -136,9 +136,12 @@ final class CopyRunner {
         }
 
         @Override
-public boolean isTerminal() { return output.isTerminal(); }
+        public boolean isTerminal() {
+            return output.isTerminal();
+        }
 
-@Override public ZoneId zone() {
+        @Override
+        public ZoneId zone() {
             return output.zone();
         }
 

@@ -1,15 +1,15 @@
 package io.helenus.shell.execution;
 
-import io.helenus.shell.client.CqlException;
-import io.helenus.shell.client.CqlClient;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.client.Cells;
 import io.helenus.shell.client.ClientHolder;
-import io.helenus.shell.format.ControlCharacters;
-import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
-import io.helenus.shell.syntax.Command.Describe;
+import io.helenus.shell.client.CqlClient;
 import io.helenus.shell.client.CqlClient.Page;
 import io.helenus.shell.client.CqlClient.Request;
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.shell.format.NameColumns;
+import io.helenus.shell.syntax.Command.Describe;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

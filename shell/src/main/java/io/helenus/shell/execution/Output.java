@@ -33,8 +33,8 @@ public final class Output {
     private boolean failed;
     private boolean marksPlaces;
     private boolean redraws;
-private boolean isTerminal;
-private boolean hasWarnedOfControls;
+    private boolean isTerminal;
+    private boolean hasWarnedOfControls;
     private boolean isProgressOpen;
 
     /// @param stream what the console writes to
@@ -75,26 +75,32 @@ private boolean hasWarnedOfControls;
     }
 
     /// A statement of DESCRIBE. CQL has no escapes, so a file or pipe gets the exact text, which recreates
-/// the schema; only a terminal gets escapes.
-void statement(String cql) {
-String shown = ControlCharacters.escapeStatement(cql);
-if (isTerminal && capture == null) {
-result(shown);
-return;
-}
-result(cql);
-if (!hasWarnedOfControls && ControlCharacters.hasUnsafe(cql.replace("\n", "").replace("\r", ""))) {
-hasWarnedOfControls = true;
-notice("Warning: the schema contains control characters; they were written unescaped so that the output can recreate it.");
-}
-}
+    /// the schema; only a terminal gets escapes.
+    void statement(String cql) {
+        String shown = ControlCharacters.escapeStatement(cql);
+        if (isTerminal && capture == null) {
+            result(shown);
+            return;
+        }
+        result(cql);
+        if (!hasWarnedOfControls
+                && ControlCharacters.hasUnsafe(cql.replace("\n", "").replace("\r", ""))) {
+            hasWarnedOfControls = true;
+            notice(
+                    "Warning: the schema contains control characters; they were written unescaped so that the output can recreate it.");
+        }
+    }
 
-/// Notes that the console is a terminal.
-public void onTerminal() { isTerminal = true; }
+    /// Notes that the console is a terminal.
+    public void onTerminal() {
+        isTerminal = true;
+    }
 
-boolean isTerminal() { return isTerminal; }
+    boolean isTerminal() {
+        return isTerminal;
+    }
 
-/// What the server says beside a result.
+    /// What the server says beside a result.
     public void warnings(Collection<String> warnings) {
         if (warnings.isEmpty()) {
             return;
@@ -137,19 +143,20 @@ boolean isTerminal() { return isTerminal; }
 
     /// A line that is no result: it is shown although results are captured.
     public void say(String line) {
-sayPainted(ControlCharacters.escape(line));
-}
+        sayPainted(ControlCharacters.escape(line));
+    }
 
-/// As [#say], for a line whose variable parts went through [#paint].
-void sayPainted(String line) { endProgress();
+    /// As [#say], for a line whose variable parts went through [#paint].
+    void sayPainted(String line) {
+        endProgress();
         console.print(line);
         console.print('\n');
     }
 
     /// Escapes control characters, and adds a colour if colours are on.
-String paint(String text, Paint paint) {
-String safe = ControlCharacters.escape(text);
-return color ? paint.apply(safe) : safe;
+    String paint(String text, Paint paint) {
+        String safe = ControlCharacters.escape(text);
+        return color ? paint.apply(safe) : safe;
     }
 
     /// Shows where in a statement an error is: for people, while programs know the other lines.

@@ -1,8 +1,8 @@
 package io.helenus.shell.execution;
 
-import io.helenus.shell.client.CqlClient;
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import io.helenus.shell.client.CqlClient;
 
 /// What CONSISTENCY, PAGING, EXPAND and TRACING have set. Belongs to the shell's thread.
 final class Settings {

@@ -1,16 +1,16 @@
 package io.helenus.shell.execution;
 
-import io.helenus.shell.syntax.CommandParser;
-import io.helenus.shell.client.CqlException;
-import io.helenus.shell.client.CqlClient;
-import io.helenus.shell.client.SchemaNames;
 import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.client.CqlClient;
 import io.helenus.shell.client.CqlClient.Column;
 import io.helenus.shell.client.CqlClient.Page;
+import io.helenus.shell.client.CqlException;
+import io.helenus.shell.client.SchemaNames;
 import io.helenus.shell.format.FormattedText;
 import io.helenus.shell.format.Paint;
 import io.helenus.shell.format.TableFormatter;
 import io.helenus.shell.format.ValueFormatter;
+import io.helenus.shell.syntax.CommandParser;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

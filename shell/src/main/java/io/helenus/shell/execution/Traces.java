@@ -1,11 +1,11 @@
 package io.helenus.shell.execution;
 
-import io.helenus.shell.client.CqlException;
+import com.datastax.oss.driver.api.core.type.DataTypes;
+import io.helenus.shell.ShellEnvironment.Pause;
 import io.helenus.shell.client.Cells;
 import io.helenus.shell.client.ClientHolder;
-import com.datastax.oss.driver.api.core.type.DataTypes;
 import io.helenus.shell.client.CqlClient.Page;
-import io.helenus.shell.ShellEnvironment.Pause;
+import io.helenus.shell.client.CqlException;
 import io.helenus.shell.format.FormattedText;
 import io.helenus.shell.format.Paint;
 import io.helenus.shell.format.TableFormatter;

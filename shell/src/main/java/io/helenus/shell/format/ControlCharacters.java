@@ -65,7 +65,8 @@ public final class ControlCharacters {
             char c = cql.charAt(at);
             boolean isQuoted = c == '\'' || c == '"';
             String delimiter = isQuoted ? String.valueOf(c) : cql.startsWith("$$", at) ? "$$" : "";
-            int close = delimiter.isEmpty() ? at + 1 : cql.indexOf(delimiter, at + delimiter.length());
+            int close =
+                    delimiter.isEmpty() ? at + 1 : cql.indexOf(delimiter, at + delimiter.length());
             int end = close < 0 ? cql.length() : close + delimiter.length();
             out.append(escape(cql.substring(at, end), !isQuoted));
             at = end;

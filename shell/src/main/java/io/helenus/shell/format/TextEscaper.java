@@ -50,7 +50,9 @@ final class TextEscaper {
     }
 
     private static boolean isControl(int codePoint) {
-        return codePoint < 0x20 || (codePoint >= 0x7f && codePoint <= 0xa0) || ControlCharacters.isUnsafe(codePoint);
+        return codePoint < 0x20
+                || (codePoint >= 0x7f && codePoint <= 0xa0)
+                || ControlCharacters.isUnsafe(codePoint);
     }
 
     private static String escape(int codePoint) {

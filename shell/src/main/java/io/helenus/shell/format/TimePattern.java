@@ -1,6 +1,5 @@
 package io.helenus.shell.format;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -11,7 +10,6 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.TextStyle;
 import java.time.temporal.ChronoField;
-import java.time.temporal.TemporalAccessor;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +45,7 @@ public final class TimePattern {
     }
 
     /// Formats and parses the pattern.
-public DateTimeFormatter formatter() {
+    public DateTimeFormatter formatter() {
         DateTimeFormatter known = formatter;
         if (known == null) {
             known = build();

@@ -1,9 +1,9 @@
 package io.helenus.shell.input;
 
+import io.helenus.cql.StatementSplitter.Open;
+import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
 import io.helenus.shell.syntax.StatementCutter;
-import io.helenus.shell.execution.DataLines;
-import io.helenus.cql.StatementSplitter.Open;
 import io.helenus.shell.syntax.StatementCutter.Cut;
 import io.helenus.shell.syntax.StatementCutter.Piece;
 import java.io.BufferedReader;
@@ -33,7 +33,8 @@ public final class BatchInput implements DataLines {
         this.data = data;
     }
 
-    public void run(Interpreter interpreter, Output output) throws IOException, InterruptedException {
+    public void run(Interpreter interpreter, Output output)
+            throws IOException, InterruptedException {
         StringBuilder pending = new StringBuilder();
         Open open = Open.NOTHING;
         for (String text = reader.readLine(); text != null; text = reader.readLine()) {

@@ -1,8 +1,8 @@
 package io.helenus.shell.input;
 
-import io.helenus.shell.execution.Output;
-import io.helenus.shell.execution.Dialog;
 import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.execution.Dialog;
+import io.helenus.shell.execution.Output;
 
 /// A session with somebody who answers to prompts: a person at a terminal, or a program that plays one.
 public interface Conversation extends Dialog {

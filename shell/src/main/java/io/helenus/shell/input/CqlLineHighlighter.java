@@ -1,8 +1,8 @@
 package io.helenus.shell.input;
 
-import io.helenus.shell.syntax.LineCommands;
 import io.helenus.cql.CqlHighlighter;
 import io.helenus.cql.CqlHighlighter.Span;
+import io.helenus.shell.syntax.LineCommands;
 import org.jline.reader.Highlighter;
 import org.jline.reader.LineReader;
 import org.jline.utils.AttributedString;

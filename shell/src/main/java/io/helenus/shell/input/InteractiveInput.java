@@ -1,10 +1,10 @@
 package io.helenus.shell.input;
 
-import io.helenus.shell.execution.Output;
-import io.helenus.shell.syntax.StatementLineParser;
-import io.helenus.shell.syntax.StatementCutter;
-import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.execution.DataLines;
+import io.helenus.shell.execution.Output;
+import io.helenus.shell.syntax.StatementCutter;
+import io.helenus.shell.syntax.StatementLineParser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,14 +1,14 @@
 package io.helenus.shell.input;
 
-import io.helenus.shell.execution.Output;
-import io.helenus.shell.syntax.CommandParser;
-import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.client.CqlException;
 import io.helenus.shell.execution.CommandRunner;
-import io.helenus.shell.execution.DataLines;
-import io.helenus.shell.text.UndecodableTextException;
-import io.helenus.shell.syntax.CommandException;
 import io.helenus.shell.execution.CommandRunner.SourceRunner;
+import io.helenus.shell.execution.DataLines;
+import io.helenus.shell.execution.Output;
+import io.helenus.shell.syntax.CommandException;
+import io.helenus.shell.syntax.CommandParser;
+import io.helenus.shell.text.TextFiles;
+import io.helenus.shell.text.UndecodableTextException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -37,7 +37,8 @@ public final class Interpreter {
     /// @param place where it stands, `file:line`, null if somebody typed it
     /// @param data what follows it
     /// @return false if the input that this came from is to be left
-    public boolean run(String text, @Nullable String place, DataLines data) throws InterruptedException {
+    public boolean run(String text, @Nullable String place, DataLines data)
+            throws InterruptedException {
         String before = output.place();
         output.at(place);
         try {

@@ -1,9 +1,9 @@
 package io.helenus.shell.input;
 
+import io.helenus.shell.client.ClientHolder;
+import io.helenus.shell.execution.DataLines;
 import io.helenus.shell.execution.Output;
 import io.helenus.shell.syntax.StatementCutter;
-import io.helenus.shell.execution.DataLines;
-import io.helenus.shell.client.ClientHolder;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;

@@ -1,13 +1,13 @@
 package io.helenus.shell.text;
 
-import java.nio.file.AccessDeniedException;
-import java.nio.file.NoSuchFileException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.Charset;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /// Opens files of statements: those with a byte order mark by what it says, others in an encoding that
@@ -35,5 +35,11 @@ public final class TextFiles {
     }
 
     /// Describes a failure; the file system's own message is often just the file's name.
-    public static String reason(IOException error) { return switch (error) { case NoSuchFileException _ -> "no such file or folder"; case AccessDeniedException _ -> "permission denied"; default -> String.valueOf(error.getMessage()); }; }
+    public static String reason(IOException error) {
+        return switch (error) {
+            case NoSuchFileException _ -> "no such file or folder";
+            case AccessDeniedException _ -> "permission denied";
+            default -> String.valueOf(error.getMessage());
+        };
+    }
 }

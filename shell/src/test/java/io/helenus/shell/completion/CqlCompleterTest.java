@@ -4,13 +4,13 @@ import static io.helenus.shell.FakeClient.columns;
 import static io.helenus.shell.FakeClient.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.shell.ShellEnvironment;
-import io.helenus.shell.client.SchemaNames;
-import io.helenus.shell.client.ClientHolder;
-import io.helenus.shell.client.ClientFactory;
-import io.helenus.shell.FakeClient;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import io.helenus.shell.FakeClient;
+import io.helenus.shell.ShellEnvironment;
+import io.helenus.shell.client.ClientFactory;
+import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlClient.Request;
+import io.helenus.shell.client.SchemaNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

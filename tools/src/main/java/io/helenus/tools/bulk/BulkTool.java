@@ -1,8 +1,8 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.output.EscapingWriter;
-import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.error.CqlException;
+import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.output.EscapingWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
@@ -79,7 +79,9 @@ public final class BulkTool implements Runnable {
     private static int run(
             BulkTool tool, List<String> arguments, PrintWriter out, PrintWriter err) {
         CommandLine line = new CommandLine(tool);
-        return line.setOut(new EscapingWriter(out)).setErr(new EscapingWriter(err)).setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+        return line.setOut(new EscapingWriter(out))
+                .setErr(new EscapingWriter(err))
+                .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUnmatchedOptionsArePositionalParams(false)
                 .setUnmatchedOptionsAllowedAsOptionParameters(false)

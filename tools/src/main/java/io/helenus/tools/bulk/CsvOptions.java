@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 final class CsvOptions {
     static final String DELIMITER = "--delimiter";
     static final String NULL = "--null";
-static final String ESCAPE_FORMULAS = "--escape-formulas";
+    static final String ESCAPE_FORMULAS = "--escape-formulas";
 
     @Option(
             names = DELIMITER,
@@ -26,14 +26,18 @@ static final String ESCAPE_FORMULAS = "--escape-formulas";
             description = "A field of CSV that is null, without quotes (default: an empty one).")
     private String nullMarker = "";
 
-    @Option(names = ESCAPE_FORMULAS, description = "Text that a spreadsheet would evaluate (it begins with = + - @) has an apostrophe" + " before it: export adds it, write and import remove it.")
-private boolean escapesFormulas;
+    @Option(
+            names = ESCAPE_FORMULAS,
+            description =
+                    "Text that a spreadsheet would evaluate (it begins with = + - @) has an apostrophe"
+                            + " before it: export adds it, write and import remove it.")
+    private boolean escapesFormulas;
 
-boolean escapesFormulas() {
-return escapesFormulas;
-}
+    boolean escapesFormulas() {
+        return escapesFormulas;
+    }
 
-char delimiter(Usage usage) {
+    char delimiter(Usage usage) {
         return character(DELIMITER, delimiter, usage);
     }
 

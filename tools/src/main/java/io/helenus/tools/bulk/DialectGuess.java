@@ -1,8 +1,8 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.records.CsvDialect;
 import io.helenus.tools.records.CsvRows;
 import io.helenus.tools.records.RawRow;
-import io.helenus.tools.records.CsvDialect;
 import java.io.FilterReader;
 import java.io.IOException;
 import java.io.Reader;

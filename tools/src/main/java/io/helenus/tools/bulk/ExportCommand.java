@@ -1,11 +1,11 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.records.Inputs;
-import io.helenus.tools.records.CsvDialect;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.records.CsvDialect;
+import io.helenus.tools.records.Inputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.values.NumberForm;
-import io.helenus.tools.values.BooleanWords;
-import io.helenus.tools.values.BlobForm;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.tools.values.BlobForm;
+import io.helenus.tools.values.BooleanWords;
+import io.helenus.tools.values.NumberForm;
 import io.helenus.tools.values.NumberForm.Evidence;
 import java.util.ArrayList;
 import java.util.List;

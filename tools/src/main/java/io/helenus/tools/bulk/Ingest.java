@@ -1,12 +1,12 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.records.Rows;
-import io.helenus.tools.records.RawRow;
-import io.helenus.tools.values.BadRowException;
 import io.helenus.engine.bulk.BulkAppender;
 import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.records.Rows;
+import io.helenus.tools.values.BadRowException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,16 +1,15 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.values.BooleanWords;
-import io.helenus.tools.values.FormSample;
-import io.helenus.tools.values.ValueReader;
-import io.helenus.tools.values.ColumnForms;
-import io.helenus.tools.records.RawRow;
-import io.helenus.tools.values.NumberForm;
-import io.helenus.tools.values.BlobForm;
-import io.helenus.tools.values.TimeFormats;
-import io.helenus.tools.records.CsvDialect;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.values.BlobForm;
+import io.helenus.tools.values.BooleanWords;
+import io.helenus.tools.values.ColumnForms;
+import io.helenus.tools.values.FormSample;
+import io.helenus.tools.values.NumberForm;
 import io.helenus.tools.values.NumberForm.Evidence;
+import io.helenus.tools.values.TimeFormats;
+import io.helenus.tools.values.ValueReader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,7 +21,8 @@ import java.util.List;
 /// @param inComma names of columns whose numbers have a decimal comma
 /// @param inBase64 names of columns whose blobs are in Base64
 record InputForms(List<ColumnForms> columns, List<String> inComma, List<String> inBase64) {
-    static InputForms of(List<RawRow> head, RowPlan plan, FormOptions options, RowMapper.Options mapping) {
+    static InputForms of(
+            List<RawRow> head, RowPlan plan, FormOptions options, RowMapper.Options mapping) {
         List<FormSample> samples = new ArrayList<>();
         List<ColumnForms> unknown = new ArrayList<>();
         for (ColumnSchema _ : plan.columns()) {

@@ -1,16 +1,16 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.values.EpochUnit;
-import io.helenus.tools.records.JsonRows;
-import io.helenus.tools.records.CsvRows;
-import io.helenus.tools.records.Inputs;
-import io.helenus.tools.records.Rows;
-import io.helenus.tools.records.LocatedRows;
-import io.helenus.tools.values.TimeFormats;
-import io.helenus.tools.records.CsvDialect;
-import io.helenus.tools.records.UnreadableException;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.records.CsvDialect;
+import io.helenus.tools.records.CsvRows;
+import io.helenus.tools.records.Inputs;
+import io.helenus.tools.records.JsonRows;
+import io.helenus.tools.records.LocatedRows;
+import io.helenus.tools.records.Rows;
+import io.helenus.tools.records.UnreadableException;
+import io.helenus.tools.values.EpochUnit;
+import io.helenus.tools.values.TimeFormats;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
@@ -46,7 +46,9 @@ final class InputOptions {
                     "--escape",
                     "--escape-in-quotes",
                     "--max-field",
-                    "--header", CsvOptions.NULL, CsvOptions.ESCAPE_FORMULAS);
+                    "--header",
+                    CsvOptions.NULL,
+                    CsvOptions.ESCAPE_FORMULAS);
 
     enum Format {
         CSV,
@@ -174,10 +176,16 @@ final class InputOptions {
             paramLabel = "ZONE",
             defaultValue = "UTC",
             description =
-                    "The zone of timestamps without a zone or offset (default: ${DEFAULT-VALUE}).") private String timeZone = "UTC";
+                    "The zone of timestamps without a zone or offset (default: ${DEFAULT-VALUE}).")
+    private String timeZone = "UTC";
 
-@Option(names = "--epoch-unit", paramLabel = "s|ms|us|ns", description = "The unit of timestamps that are numbers since 1970 (default: ms; numbers that" + " look like another unit or like a date are rejected).")
-private Optional<EpochUnit> epochUnit = Optional.empty();
+    @Option(
+            names = "--epoch-unit",
+            paramLabel = "s|ms|us|ns",
+            description =
+                    "The unit of timestamps that are numbers since 1970 (default: ms; numbers that"
+                            + " look like another unit or like a date are rejected).")
+    private Optional<EpochUnit> epochUnit = Optional.empty();
 
     /// Files by name; checked before.
     List<String> inputs() {
@@ -227,8 +235,12 @@ private Optional<EpochUnit> epochUnit = Optional.empty();
     }
 
     RowMapper.Options mapping(Usage usage) {
-return new RowMapper.Options(dialect(usage).nullMarker(), nulls == Nulls.DELETE, csv.escapesFormulas(), header.isEmpty() && !hasHeader());
-}
+        return new RowMapper.Options(
+                dialect(usage).nullMarker(),
+                nulls == Nulls.DELETE,
+                csv.escapesFormulas(),
+                header.isEmpty() && !hasHeader());
+    }
 
     Format format() {
         return format.orElseGet(() -> {
@@ -254,9 +266,9 @@ return new RowMapper.Options(dialect(usage).nullMarker(), nulls == Nulls.DELETE,
         Charset _ = charset(usage);
         TimeFormats _ = times(usage);
         forms.check(usage);
-if (epochUnit.isPresent() && timestampFormat.isPresent()) {
-throw usage.wrong("--epoch-unit and --timestamp-format exclude each other");
-}
+        if (epochUnit.isPresent() && timestampFormat.isPresent()) {
+            throw usage.wrong("--epoch-unit and --timestamp-format exclude each other");
+        }
         files = expand(usage);
         if (format() == Format.JSON) {
             OF_CSV.stream()
@@ -369,7 +381,8 @@ throw usage.wrong("--epoch-unit and --timestamp-format exclude each other");
                     pattern("--timestamp-format", timestampFormat, usage),
                     pattern("--date-format", dateFormat, usage),
                     pattern("--time-format", timeFormat, usage),
-                    ZoneId.of(timeZone), epochUnit.orElse(null));
+                    ZoneId.of(timeZone),
+                    epochUnit.orElse(null));
         } catch (DateTimeException e) {
             throw usage.wrong("--time-zone %s is unknown".formatted(timeZone));
         }

@@ -1,13 +1,12 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.values.FormulaEscaping;
-import io.helenus.tools.values.ValueReader;
-import io.helenus.tools.values.LiteralStyle;
-import io.helenus.tools.values.ValueWriter;
-import io.helenus.tools.records.CsvDialect;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.ColumnSchema;
-import io.helenus.engine.types.NativeType;
+import io.helenus.tools.records.CsvDialect;
+import io.helenus.tools.values.FormulaEscaping;
+import io.helenus.tools.values.LiteralStyle;
+import io.helenus.tools.values.ValueReader;
+import io.helenus.tools.values.ValueWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,14 +16,20 @@ final class RowFormat {
     private final CsvDialect dialect;
     private final List<ColumnSchema> columns;
     private final ValueWriter values;
-private final boolean escapesFormulas;
+    private final boolean escapesFormulas;
 
-    RowFormat(InputOptions.Format format, CsvDialect dialect, List<ColumnSchema> columns, boolean escapesFormulas) {
-this.escapesFormulas = escapesFormulas;
-this.format = format;
+    RowFormat(
+            InputOptions.Format format,
+            CsvDialect dialect,
+            List<ColumnSchema> columns,
+            boolean escapesFormulas) {
+        this.escapesFormulas = escapesFormulas;
+        this.format = format;
         this.dialect = dialect;
         this.columns = List.copyOf(columns);
-        values = new ValueWriter(format == InputOptions.Format.JSON ? LiteralStyle.JSON : LiteralStyle.CQL);
+        values =
+                new ValueWriter(
+                        format == InputOptions.Format.JSON ? LiteralStyle.JSON : LiteralStyle.CQL);
     }
 
     /// The line before the rows; empty for JSON.
@@ -36,15 +41,17 @@ this.format = format;
         for (int i = 0; i < columns.size(); i++) {
             out.append(i == 0 ? "" : String.valueOf(dialect.delimiter()));
             int start = out.length();
-out.append(columns.get(i).name());
-endField(start, true, out);
+            out.append(columns.get(i).name());
+            endField(start, true, out);
         }
         return out.append('\n').toString();
     }
 
     /// All that rows of two files must have in common to be of one.
     String description() {
-        return format == InputOptions.Format.JSON ? "" : header() + dialect.nullMarker() + (escapesFormulas ? "\nformulas escaped" : "");
+        return format == InputOptions.Format.JSON
+                ? ""
+                : header() + dialect.nullMarker() + (escapesFormulas ? "\nformulas escaped" : "");
     }
 
     /// How names of files end.
@@ -73,9 +80,9 @@ endField(start, true, out);
                 continue;
             }
             boolean isText = ValueReader.isText(column.type());
-int start = out.length();
-values.field(column.type(), value, 0, value.length, out);
-if (!isText && isNullMarker(start, out)) {
+            int start = out.length();
+            values.field(column.type(), value, 0, value.length, out);
+            if (!isText && isNullMarker(start, out)) {
                 throw new BulkFailure(
                         "column %s has the value %s, which is what null is written as (--null)"
                                 .formatted(column.name(), dialect.nullMarker()));
@@ -102,26 +109,32 @@ if (!isText && isNullMarker(start, out)) {
     }
 
     private boolean isNullMarker(int start, StringBuilder out) {
-String marker = dialect.nullMarker();
-return out.length() - start == marker.length() && out.indexOf(marker, start) == start;
-}
+        String marker = dialect.nullMarker();
+        return out.length() - start == marker.length() && out.indexOf(marker, start) == start;
+    }
 
-/// Quotes the field that begins at an index, if it needs quotes.
-private void endField(int start, boolean isText, StringBuilder out) {
-if (escapesFormulas && isText) {
-FormulaEscaping.escape(out, start);
-}
-boolean isQuoted = isText && (out.length() == start || isNullMarker(start, out));
-for (int i = start; i < out.length() && !isQuoted; i++) {
-char c = out.charAt(i);
-isQuoted = c == dialect.delimiter() || c == dialect.quote() || c == '\n' || c == '\r' || i == start && (c == '#' || c == '\uFEFF') || escapesFormulas && FormulaEscaping.isSeparator(c);
-}
-if (!isQuoted) {
-return;
-}
-String text = out.substring(start);
-out.setLength(start);
-String quote = String.valueOf(dialect.quote());
+    /// Quotes the field that begins at an index, if it needs quotes.
+    private void endField(int start, boolean isText, StringBuilder out) {
+        if (escapesFormulas && isText) {
+            FormulaEscaping.escape(out, start);
+        }
+        boolean isQuoted = isText && (out.length() == start || isNullMarker(start, out));
+        for (int i = start; i < out.length() && !isQuoted; i++) {
+            char c = out.charAt(i);
+            isQuoted =
+                    c == dialect.delimiter()
+                            || c == dialect.quote()
+                            || c == '\n'
+                            || c == '\r'
+                            || i == start && (c == '#' || c == '\uFEFF')
+                            || escapesFormulas && FormulaEscaping.isSeparator(c);
+        }
+        if (!isQuoted) {
+            return;
+        }
+        String text = out.substring(start);
+        out.setLength(start);
+        String quote = String.valueOf(dialect.quote());
         out.append(quote).append(text.replace(quote, quote + quote)).append(quote);
     }
 }

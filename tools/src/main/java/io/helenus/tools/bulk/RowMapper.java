@@ -1,16 +1,15 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.values.FormulaEscaping;
-import io.helenus.tools.values.FormSample;
-import io.helenus.tools.values.ValueReader;
-import io.helenus.tools.values.ColumnForms;
-import io.helenus.tools.records.RawRow;
-import io.helenus.tools.values.BadRowException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.values.BadRowException;
+import io.helenus.tools.values.ColumnForms;
+import io.helenus.tools.values.FormSample;
+import io.helenus.tools.values.FormulaEscaping;
+import io.helenus.tools.values.ValueReader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -42,16 +41,21 @@ final class RowMapper implements ValueReader.Fields {
     private @Nullable List<FormSample> samples;
 
     /// How fields are interpreted.
-///
-/// @param rejectsHeader whether a first line of column names is an error: it is if no option says
-///     whether there is a header, and none is expected
-record Options(String nullMarker, boolean deletesNulls, boolean unescapesFormulas, boolean rejectsHeader) {}
+    ///
+    /// @param rejectsHeader whether a first line of column names is an error: it is if no option says
+    ///     whether there is a header, and none is expected
+    record Options(
+            String nullMarker,
+            boolean deletesNulls,
+            boolean unescapesFormulas,
+            boolean rejectsHeader) {}
 
-/// @param forms of the columns of the plan
+    /// @param forms of the columns of the plan
     /// @param passedOver takes the names of members of JSON that are no columns; any thread
     RowMapper(
             RowPlan plan,
-            Options options, ValueReader reader,
+            Options options,
+            ValueReader reader,
             List<ColumnForms> forms,
             Set<String> passedOver) {
         this.plan = plan;
@@ -146,11 +150,13 @@ record Options(String nullMarker, boolean deletesNulls, boolean unescapesFormula
         if (record.fieldCount() != plan.fieldCount()) {
             throw new BadRowException(
                     "it has %d fields instead of %d"
-                            .formatted(record.fieldCount(), plan.fieldCount())); }
-if (options.rejectsHeader() && record.line() == 1 && isHeader(record)) {
-throw new BadRowException("it has the names of the columns: --header skips it, --no-header reads it as a row");
-}
-for (int i = 0; i < record.fieldCount(); i++) {
+                            .formatted(record.fieldCount(), plan.fieldCount()));
+        }
+        if (options.rejectsHeader() && record.line() == 1 && isHeader(record)) {
+            throw new BadRowException(
+                    "it has the names of the columns: --header skips it, --no-header reads it as a row");
+        }
+        for (int i = 0; i < record.fieldCount(); i++) {
             int index = plan.columnOf(i);
             String field = record.field(i);
             if (index < 0) {
@@ -164,8 +170,10 @@ for (int i = 0; i < record.fieldCount(); i++) {
             }
             try {
                 expectColumn(index);
-                boolean isEscaped = options.unescapesFormulas() && ValueReader.isText(column.type());
-reader.read(column.type(), isEscaped ? FormulaEscaping.unescape(field) : field, bytes);
+                boolean isEscaped =
+                        options.unescapesFormulas() && ValueReader.isText(column.type());
+                reader.read(
+                        column.type(), isEscaped ? FormulaEscaping.unescape(field) : field, bytes);
             } catch (BadRowException e) {
                 if (samples == null) {
                     throw e.inColumn(column.name());
@@ -176,20 +184,20 @@ reader.read(column.type(), isEscaped ? FormulaEscaping.unescape(field) : field, 
     }
 
     private boolean isHeader(RawRow record) {
-for (int i = 0; i < record.fieldCount(); i++) {
-int index = plan.columnOf(i);
-if (index >= 0 && plan.index(record.field(i).strip()) != index) {
-return false;
-}
-}
-return true;
-}
+        for (int i = 0; i < record.fieldCount(); i++) {
+            int index = plan.columnOf(i);
+            if (index >= 0 && plan.index(record.field(i).strip()) != index) {
+                return false;
+            }
+        }
+        return true;
+    }
 
-/// Quotes make a text of what would be null; a number is null with quotes, too. Where null is an empty
+    /// Quotes make a text of what would be null; a number is null with quotes, too. Where null is an empty
     /// field, spaces are no number either.
     private boolean isNull(String field, CqlType type, boolean quoted) {
         boolean isText = ValueReader.isText(type);
-String nullMarker = options.nullMarker();
+        String nullMarker = options.nullMarker();
         return field.equals(nullMarker)
                 ? !quoted || !isText
                 : !isText && nullMarker.isEmpty() && field.isBlank();

@@ -1,10 +1,10 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.shell.format.ControlCharacters;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.CharacterCodingException;

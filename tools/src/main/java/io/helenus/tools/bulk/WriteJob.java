@@ -1,10 +1,5 @@
 package io.helenus.tools.bulk;
 
-import io.helenus.tools.values.ValueReader;
-import io.helenus.tools.records.Inputs;
-import io.helenus.tools.records.Rows;
-import io.helenus.tools.records.RawRow;
-import io.helenus.tools.records.ReplayedRows;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.bulk.BulkEnvironment;
 import io.helenus.engine.bulk.BulkSchema;
@@ -12,6 +7,11 @@ import io.helenus.engine.bulk.BulkSummary;
 import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.records.Inputs;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.records.ReplayedRows;
+import io.helenus.tools.records.Rows;
+import io.helenus.tools.values.ValueReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -1,23 +1,23 @@
 package io.helenus.tools.copy;
 
-import io.helenus.tools.records.CsvDialect.Escaping;
-import java.time.ZoneId;
-import io.helenus.tools.values.NumberMarks;
-import io.helenus.tools.values.BlobForm;
-import io.helenus.tools.values.ColumnForms;
-import io.helenus.tools.values.BooleanWords;
-import io.helenus.tools.values.TimeFormats;
-import io.helenus.tools.values.ValueDialect;
-import io.helenus.tools.values.ValueReader;
-import io.helenus.tools.values.EpochUnit;
-import io.helenus.tools.values.CqlshStyle;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.format.TimePattern;
 import io.helenus.tools.records.CsvDialect;
+import io.helenus.tools.records.CsvDialect.Escaping;
+import io.helenus.tools.values.BlobForm;
+import io.helenus.tools.values.BooleanWords;
+import io.helenus.tools.values.ColumnForms;
+import io.helenus.tools.values.CqlshStyle;
+import io.helenus.tools.values.EpochUnit;
+import io.helenus.tools.values.NumberMarks;
+import io.helenus.tools.values.TimeFormats;
+import io.helenus.tools.values.ValueDialect;
+import io.helenus.tools.values.ValueReader;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
 import java.nio.charset.UnsupportedCharsetException;
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -43,8 +43,8 @@ final class CopyOptions {
     final String nullMarker;
     final Charset encoding;
     final CqlshStyle style;
-final boolean escapesFormulas;
-final @Nullable EpochUnit epochUnit;
+    final boolean escapesFormulas;
+    final @Nullable EpochUnit epochUnit;
     final int attemptsMax;
     final double reportSeconds;
     final String rateFile;
@@ -71,18 +71,18 @@ final @Nullable EpochUnit epochUnit;
     final @Nullable Long endToken;
     final long fileRowsMax;
 
-    
-
     /// @throws CopyFailure that names a wrong one
     CopyOptions(Map<String, String> given, boolean isImport) throws CopyFailure {
         rest = new HashMap<>(given);
         char quote = character(CopyOption.QUOTE, "\"");
         escapesFormulas = isTrue(CopyOption.ESCAPEFORMULAS, false);
-Escaping escaping = rest.containsKey(CopyOption.ESCAPE.key()) ? Escaping.EVERYWHERE : Escaping.DETECTED;
-char escape = character(CopyOption.ESCAPE, escapesFormulas ? String.valueOf(quote) : "\\");
-if (escapesFormulas && !isImport && (quote != '"' || escape != '"')) {
-throw new CopyFailure("ESCAPEFORMULAS needs QUOTE and ESCAPE to be '\"': a spreadsheet would split fields that are quoted in another way");
-}
+        Escaping escaping =
+                rest.containsKey(CopyOption.ESCAPE.key()) ? Escaping.EVERYWHERE : Escaping.DETECTED;
+        char escape = character(CopyOption.ESCAPE, escapesFormulas ? String.valueOf(quote) : "\\");
+        if (escapesFormulas && !isImport && (quote != '"' || escape != '"')) {
+            throw new CopyFailure(
+                    "ESCAPEFORMULAS needs QUOTE and ESCAPE to be '\"': a spreadsheet would split fields that are quoted in another way");
+        }
         char delimiter = character(CopyOption.DELIMITER, ",");
         doublesQuotes = quote == escape;
         nullMarker = text(CopyOption.NULL, "");
@@ -91,7 +91,7 @@ throw new CopyFailure("ESCAPEFORMULAS needs QUOTE and ESCAPE to be '\"': a sprea
         hasHeader = isTrue(CopyOption.HEADER, false);
         encoding = charset(text(CopyOption.ENCODING, "utf8"));
         style = style();
-epochUnit = epochUnit();
+        epochUnit = epochUnit();
         attemptsMax = (int) number(CopyOption.MAXATTEMPTS, 5, 1, Integer.MAX_VALUE);
         reportSeconds = seconds();
         rateFile = text(CopyOption.RATEFILE, "");
@@ -161,42 +161,57 @@ epochUnit = epochUnit();
     }
 
     /// Creates the value reader of one worker of COPY FROM.
-///
-/// @param zone of timestamps without one
-ValueReader newReader(ZoneId zone) {
-TimePattern times = style.times();
-ValueReader reader = new ValueReader(ValueDialect.COPY, new TimeFormats(times.isDefault() ? null : times.formatter(), null, null, zone, epochUnit), BooleanWords.of(style.yes(), style.no()), nullMarker);
-reader.expect(new ColumnForms(style.numbers(), BlobForm.CQL));
-return reader;
-}
+    ///
+    /// @param zone of timestamps without one
+    ValueReader newReader(ZoneId zone) {
+        TimePattern times = style.times();
+        ValueReader reader =
+                new ValueReader(
+                        ValueDialect.COPY,
+                        new TimeFormats(
+                                times.isDefault() ? null : times.formatter(),
+                                null,
+                                null,
+                                zone,
+                                epochUnit),
+                        BooleanWords.of(style.yes(), style.no()),
+                        nullMarker);
+        reader.expect(new ColumnForms(style.numbers(), BlobForm.CQL));
+        return reader;
+    }
 
-private @Nullable EpochUnit epochUnit() throws CopyFailure {
-String given = text(CopyOption.EPOCHUNIT, "");
-try {
-return given.isEmpty() ? null : EpochUnit.valueOf(given.toUpperCase(Locale.ROOT));
-} catch (IllegalArgumentException _) {
-throw wrong(CopyOption.EPOCHUNIT, given, "s, ms, us or ns");
-}
-}
+    private @Nullable EpochUnit epochUnit() throws CopyFailure {
+        String given = text(CopyOption.EPOCHUNIT, "");
+        try {
+            return given.isEmpty() ? null : EpochUnit.valueOf(given.toUpperCase(Locale.ROOT));
+        } catch (IllegalArgumentException _) {
+            throw wrong(CopyOption.EPOCHUNIT, given, "s, ms, us or ns");
+        }
+    }
 
-private CqlshStyle style() throws CopyFailure {
+    private CqlshStyle style() throws CopyFailure {
         String given = text(CopyOption.BOOLSTYLE, "True, False");
         List<String> words = names(given);
-        if (words.size() != 2 || words.get(0).equalsIgnoreCase(words.get(1)) || words.contains("")) {
+        if (words.size() != 2
+                || words.get(0).equalsIgnoreCase(words.get(1))
+                || words.contains("")) {
             throw new CopyFailure(
                     "Invalid boolean styles '%s': BOOLSTYLE has two words with a comma between them"
                             .formatted(given));
         }
         String decimal = text(CopyOption.DECIMALSEP, ".");
-String thousands = text(CopyOption.THOUSANDSSEP, "");
-if (!thousands.isEmpty() && thousands.equals(decimal)) {
-throw new CopyFailure("DECIMALSEP and THOUSANDSSEP are both '%s'".formatted(decimal));
-}
-return new CqlshStyle(new NumberMarks(decimal, thousands),
+        String thousands = text(CopyOption.THOUSANDSSEP, "");
+        if (!thousands.isEmpty() && thousands.equals(decimal)) {
+            throw new CopyFailure("DECIMALSEP and THOUSANDSSEP are both '%s'".formatted(decimal));
+        }
+        return new CqlshStyle(
+                new NumberMarks(decimal, thousands),
                 words.get(0),
                 words.get(1),
                 (int) number(CopyOption.FLOATPRECISION, 5, 0, 1000),
-                (int) number(CopyOption.DOUBLEPRECISION, 12, 0, 1000), TimePattern.of(text(CopyOption.DATETIMEFORMAT, TimePattern.DEFAULT), true), nullMarker);
+                (int) number(CopyOption.DOUBLEPRECISION, 12, 0, 1000),
+                TimePattern.of(text(CopyOption.DATETIMEFORMAT, TimePattern.DEFAULT), true),
+                nullMarker);
     }
 
     private static List<String> names(String text) {

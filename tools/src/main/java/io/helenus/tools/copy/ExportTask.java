@@ -40,7 +40,7 @@ final class ExportTask {
     private final String select;
     private final String token;
     private final RateMeter meter;
-private final FieldWriter writer;
+    private final FieldWriter writer;
     private final AtomicInteger rangesDone = new AtomicInteger();
 
     /// Tokens after `from` up to `to`; null has no limit.
@@ -69,7 +69,8 @@ private final FieldWriter writer;
                         .map(column -> CopyTable.quoted(column.name()))
                         .collect(Collectors.joining(", ", "SELECT ", ""));
         meter = new RateMeter(console, options, request.file() == null);
-writer = new FieldWriter(options, request.file() == null && console.isTerminal()); }
+        writer = new FieldWriter(options, request.file() == null && console.isTerminal());
+    }
 
     void run() throws CopyFailure, IOException, InterruptedException {
         String name = request.file();
@@ -146,7 +147,7 @@ writer = new FieldWriter(options, request.file() == null && console.isTerminal()
             AtomicInteger next,
             OrderedOutput out,
             AtomicReference<@Nullable IOException> failure) {
-        
+
         try {
             for (int i = next.getAndIncrement(); i < ranges.size(); i = next.getAndIncrement()) {
                 export(i, ranges.get(i), out);

@@ -1,11 +1,11 @@
 package io.helenus.tools.copy;
 
-import java.io.OutputStreamWriter;
-import java.nio.file.FileAlreadyExistsException;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.tools.records.RawRow;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
@@ -63,8 +63,11 @@ final class FailedRows implements AutoCloseable {
             if (Files.isRegularFile(file)) {
                 setAside();
             }
-            // The input may have had another encoding, by its byte order mark: this writer does not fail on it.
-open = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), options.encoding));
+            // The input may have had another encoding, by its byte order mark: this writer does not
+            // fail on it.
+            open =
+                    new BufferedWriter(
+                            new OutputStreamWriter(Files.newOutputStream(file), options.encoding));
             writer = open;
         }
         for (RawRow row : rows) {
@@ -75,19 +78,19 @@ open = new BufferedWriter(new OutputStreamWriter(Files.newOutputStream(file), op
     }
 
     /// Renames the error file of an earlier COPY. Several may be renamed within one second.
-private void setAside() throws IOException {
-String name = file.getFileName() + ENDING.format(LocalDateTime.now(console.zone()));
-for (int taken = 0; ; taken++) {
-try {
-Files.move(file, file.resolveSibling(taken == 0 ? name : name + "." + taken));
-return;
-} catch (FileAlreadyExistsException _) {
-// The next number may be free.
-}
-}
-}
+    private void setAside() throws IOException {
+        String name = file.getFileName() + ENDING.format(LocalDateTime.now(console.zone()));
+        for (int taken = 0; ; taken++) {
+            try {
+                Files.move(file, file.resolveSibling(taken == 0 ? name : name + "." + taken));
+                return;
+            } catch (FileAlreadyExistsException _) {
+                // The next number may be free.
+            }
+        }
+    }
 
-/// Whether there are more than may be. Says so.
+    /// Whether there are more than may be. Says so.
     synchronized boolean isTooMany() {
         boolean isParsing = options.parseErrorsMax >= 0 && parseErrors > options.parseErrorsMax;
         boolean isInserting =

@@ -1,7 +1,7 @@
 package io.helenus.tools.copy;
 
-import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.types.CqlType;
+import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.values.FormulaEscaping;
 import io.helenus.tools.values.ValueReader;
 import io.helenus.tools.values.ValueWriter;
@@ -17,11 +17,11 @@ final class FieldWriter {
     private final char delimiter;
     private final char quote;
     private final char escape;
-private final boolean isForTerminal;
+    private final boolean isForTerminal;
 
     /// @param isForTerminal whether control characters are escaped
-FieldWriter(CopyOptions options, boolean isForTerminal) {
-this.isForTerminal = isForTerminal;
+    FieldWriter(CopyOptions options, boolean isForTerminal) {
+        this.isForTerminal = isForTerminal;
         this.options = options;
         values = new ValueWriter(options.style);
         delimiter = options.dialect.delimiter();
@@ -34,7 +34,9 @@ this.isForTerminal = isForTerminal;
         for (int i = 0; i < columns.size(); i++) {
             int start = begin(i, out);
             out.append(columns.get(i).name());
-if (options.escapesFormulas) { FormulaEscaping.escape(out, start); }
+            if (options.escapesFormulas) {
+                FormulaEscaping.escape(out, start);
+            }
             end(start, columns.size(), out);
         }
         out.append(LINE_END);
@@ -58,7 +60,7 @@ if (options.escapesFormulas) { FormulaEscaping.escape(out, start); }
             char c = out.charAt(i);
             isQuoted |= c == delimiter || c == '\n' || c == '\r';
             isQuoted |= options.escapesFormulas && FormulaEscaping.isSeparator(c);
-isEscaped |= c == quote || c == escape;
+            isEscaped |= c == quote || c == escape;
         }
         if (isEscaped) {
             isQuoted |= options.doublesQuotes;
@@ -73,10 +75,11 @@ isEscaped |= c == quote || c == escape;
             }
         }
         if (isQuoted) {
-            out.insert(start, quote).append(quote); }
-if (isForTerminal) {
-out.replace(start, out.length(), ControlCharacters.escape(out.substring(start)));
-}
+            out.insert(start, quote).append(quote);
+        }
+        if (isForTerminal) {
+            out.replace(start, out.length(), ControlCharacters.escape(out.substring(start)));
+        }
     }
 
     void endRow(StringBuilder out) {

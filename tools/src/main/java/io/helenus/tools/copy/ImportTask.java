@@ -1,6 +1,5 @@
 package io.helenus.tools.copy;
 
-import io.helenus.tools.values.BadRowException;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.BatchStatement;
 import com.datastax.oss.driver.api.core.cql.BatchableStatement;
@@ -11,6 +10,7 @@ import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.records.RawRow;
+import io.helenus.tools.values.BadRowException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -78,7 +78,13 @@ final class ImportTask {
     }
 
     void run() throws CopyFailure, IOException, InterruptedException {
-        try (RecordSource source = new RecordSource(console, options, request.file(), columns, request.columns().isEmpty());
+        try (RecordSource source =
+                        new RecordSource(
+                                console,
+                                options,
+                                request.file(),
+                                columns,
+                                request.columns().isEmpty());
                 failedRows) {
             CsvCopier.greet(
                     console,
@@ -174,8 +180,7 @@ final class ImportTask {
     }
 
     private void work(BlockingQueue<List<RawRow>> chunks) {
-        RowBinder binder =
-                new RowBinder(options, statements, options.newReader(console.zone()));
+        RowBinder binder = new RowBinder(options, statements, options.newReader(console.zone()));
         try {
             for (List<RawRow> chunk = chunks.take(); !chunk.isEmpty(); chunk = chunks.take()) {
                 if (!isEnded()) {

@@ -1,6 +1,5 @@
 package io.helenus.tools.copy;
 
-import java.util.stream.IntStream;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.tools.records.CsvRows;
 import io.helenus.tools.records.Inputs;
@@ -18,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,20 +34,22 @@ final class RecordSource implements AutoCloseable {
     private final @Nullable Queue<Path> files;
     private final List<String> columns;
     private final boolean isDefaultOrder;
-private @Nullable CsvRows rows;
+    private @Nullable CsvRows rows;
     private int opened;
     private long read;
 
     /// @param names several with commas between them, perhaps with wildcards; null for standard input
     /// @param columns what the fields are taken for
     /// @param isDefaultOrder whether the command lists no columns
-/// @throws CopyFailure if one does not exist
+    /// @throws CopyFailure if one does not exist
     RecordSource(
             CopyConsole console,
             CopyOptions options,
             @Nullable String names,
-            List<CopyColumn> columns, boolean isDefaultOrder) throws CopyFailure, IOException {
-this.isDefaultOrder = isDefaultOrder;
+            List<CopyColumn> columns,
+            boolean isDefaultOrder)
+            throws CopyFailure, IOException {
+        this.isDefaultOrder = isDefaultOrder;
         this.columns = columns.stream().map(CopyColumn::name).toList();
         this.console = console;
         this.options = options;
@@ -107,31 +109,43 @@ this.isDefaultOrder = isDefaultOrder;
                 open.close();
                 rows = null;
             } else if (++read > options.rowsSkipped) {
-if (row.line() == 1 && names(row).equals(columns)) {
-console.warn("The first record has the names of the columns; HEADER = true skips it");
-}
-return row;
+                if (row.line() == 1 && names(row).equals(columns)) {
+                    console.warn(
+                            "The first record has the names of the columns; HEADER = true skips it");
+                }
+                return row;
             }
         }
         return null;
     }
 
     /// The fields of a header, with those that name a column spelled as that column.
-private List<String> names(@Nullable RawRow header) {
-List<String> names = new ArrayList<>();
-for (int i = 0; header != null && i < header.fieldCount(); i++) {
-String name = header.field(i).strip();
-names.add(columns.contains(name) ? name : columns.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
-}
-return names;
-}
+    private List<String> names(@Nullable RawRow header) {
+        List<String> names = new ArrayList<>();
+        for (int i = 0; header != null && i < header.fieldCount(); i++) {
+            String name = header.field(i).strip();
+            names.add(
+                    columns.contains(name)
+                            ? name
+                            : columns.stream()
+                                    .filter(name::equalsIgnoreCase)
+                                    .findFirst()
+                                    .orElse(name));
+        }
+        return names;
+    }
 
-/// Fields go by position, whatever the header says, so a header that has a column's name elsewhere
-/// shows that values would land in wrong columns. A command that lists its columns may rename some.
-private void checkOrder(@Nullable RawRow header) throws IOException {
-List<String> names = names(header);
-boolean isMisplaced = names.size() == columns.size() && IntStream.range(0, names.size()).anyMatch(i -> columns.contains(names.get(i)) && !names.get(i).equals(columns.get(i)));
-if (isMisplaced && (isDefaultOrder || names.containsAll(columns))) {
+    /// Fields go by position, whatever the header says, so a header that has a column's name elsewhere
+    /// shows that values would land in wrong columns. A command that lists its columns may rename some.
+    private void checkOrder(@Nullable RawRow header) throws IOException {
+        List<String> names = names(header);
+        boolean isMisplaced =
+                names.size() == columns.size()
+                        && IntStream.range(0, names.size())
+                                .anyMatch(i ->
+                                        columns.contains(names.get(i))
+                                                && !names.get(i).equals(columns.get(i)));
+        if (isMisplaced && (isDefaultOrder || names.containsAll(columns))) {
             throw new IOException(
                     "the header has the columns in another order; say it in the command, as in COPY table (%s)"
                             .formatted(String.join(", ", names)));

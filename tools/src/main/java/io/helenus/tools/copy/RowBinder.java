@@ -1,16 +1,16 @@
 package io.helenus.tools.copy;
 
-import io.helenus.engine.types.CqlType;
-import io.helenus.tools.values.FormulaEscaping;
-import io.helenus.tools.values.ValueReader;
-import io.helenus.tools.values.BadRowException;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
-import io.helenus.tools.records.RawRow;
 import io.helenus.tools.copy.CopyColumn.Kind;
+import io.helenus.tools.records.RawRow;
+import io.helenus.tools.values.BadRowException;
+import io.helenus.tools.values.FormulaEscaping;
+import io.helenus.tools.values.ValueReader;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// Makes a statement of a record. One thread.
 final class RowBinder {
     private static final int SHOWN_CHARS_MAX = 100;
-private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnlyBuffer();
+    private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnlyBuffer();
 
     private final CopyOptions options;
     private final ImportStatements statements;
@@ -74,9 +74,7 @@ private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnl
         }
         bytes.clear();
         for (int i = 0; i < ends.length; i++) {
-            isNull[i] =
-                    statements.isSkipped(i)
-                            || !read(columns.get(i).type(), row.field(i));
+            isNull[i] = statements.isSkipped(i) || !read(columns.get(i).type(), row.field(i));
             ends[i] = bytes.length();
         }
         boolean isStatic = isStaticOnly(columns);
@@ -96,22 +94,29 @@ private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnl
     }
 
     /// Appends the value of a field, and returns false if it is null.
-private boolean read(CqlType type, String field) throws BadRowException {
-boolean isText = ValueReader.isText(type);
-String text = isText ? field : field.strip();
-if (field.equals(options.nullMarker) || !isText && (text.isEmpty() || text.equals(options.nullMarker))) {
-return false;
-}
-try {
-reader.read(type, isText && options.escapesFormulas ? FormulaEscaping.unescape(text) : text, bytes);
-return true;
-} catch (BadRowException e) {
-String shown = text.length() <= SHOWN_CHARS_MAX ? text : text.substring(0, SHOWN_CHARS_MAX) + "…";
-throw new BadRowException("Failed to parse %s : %s".formatted(shown, e.getMessage()));
-}
-}
+    private boolean read(CqlType type, String field) throws BadRowException {
+        boolean isText = ValueReader.isText(type);
+        String text = isText ? field : field.strip();
+        if (field.equals(options.nullMarker)
+                || !isText && (text.isEmpty() || text.equals(options.nullMarker))) {
+            return false;
+        }
+        try {
+            reader.read(
+                    type,
+                    isText && options.escapesFormulas ? FormulaEscaping.unescape(text) : text,
+                    bytes);
+            return true;
+        } catch (BadRowException e) {
+            String shown =
+                    text.length() <= SHOWN_CHARS_MAX
+                            ? text
+                            : text.substring(0, SHOWN_CHARS_MAX) + "…";
+            throw new BadRowException("Failed to parse %s : %s".formatted(shown, e.getMessage()));
+        }
+    }
 
-private @Nullable ByteBuffer value(CopyColumn column, int index, ByteBuffer all) {
+    private @Nullable ByteBuffer value(CopyColumn column, int index, ByteBuffer all) {
         if (isNull[index]) {
             return column.type() == NativeType.COUNTER ? ZERO.duplicate() : null;
         }

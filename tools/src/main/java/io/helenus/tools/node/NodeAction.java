@@ -1,9 +1,9 @@
 package io.helenus.tools.node;
 
-import java.util.List;
-import io.helenus.shell.format.ControlCharacters;
 import io.helenus.engine.json.Json;
+import io.helenus.shell.format.ControlCharacters;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,21 +48,27 @@ abstract class NodeAction implements Callable<Integer> {
         if (json) {
             out.println(answer.prettyText());
         } else {
-            print(escapedMembers(answer), out); } out.flush(); return exitCode(answer); }
+            print(escapedMembers(answer), out);
+        }
+        out.flush();
+        return exitCode(answer);
+    }
 
-/// Keys and names in a response may contain line breaks, which would forge lines of the output.
-private static Json.Members escapedMembers(Json.Members members) {
-Json.Members copy = Json.object();
-members.values().forEach((name, value) -> copy.put(ControlCharacters.escape(name), escaped(value)));
-return copy;
-}
+    /// Keys and names in a response may contain line breaks, which would forge lines of the output.
+    private static Json.Members escapedMembers(Json.Members members) {
+        Json.Members copy = Json.object();
+        members.values()
+                .forEach((name, value) -> copy.put(ControlCharacters.escape(name), escaped(value)));
+        return copy;
+    }
 
-private static Json escaped(Json value) {
-return switch (value) {
-case Json.Text(String text) -> new Json.Text(ControlCharacters.escape(text));
-case Json.Items(List<Json> items) -> new Json.Items(items.stream().map(NodeAction::escaped).toList());
-case Json.Members members -> escapedMembers(members);
-default -> value;
-};
-}
+    private static Json escaped(Json value) {
+        return switch (value) {
+            case Json.Text(String text) -> new Json.Text(ControlCharacters.escape(text));
+            case Json.Items(List<Json> items) ->
+                    new Json.Items(items.stream().map(NodeAction::escaped).toList());
+            case Json.Members members -> escapedMembers(members);
+            default -> value;
+        };
+    }
 }

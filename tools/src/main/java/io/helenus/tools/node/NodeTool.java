@@ -1,7 +1,7 @@
 package io.helenus.tools.node;
 
-import io.helenus.tools.output.EscapingWriter;
 import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.output.EscapingWriter;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine;
@@ -127,11 +127,16 @@ public final class NodeTool implements Runnable {
     /// @return the exit code: 0 done, 1 the work failed, 2 the command line was wrong
     public static int run(List<String> arguments, PrintWriter out, PrintWriter err) {
         CommandLine line = new CommandLine(new NodeTool());
-        return line.setOut(new EscapingWriter(out)).setErr(new EscapingWriter(err)).setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+        return line.setOut(new EscapingWriter(out))
+                .setErr(new EscapingWriter(err))
+                .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
                 .setUnmatchedOptionsArePositionalParams(false)
                 .setExecutionExceptionHandler((failure, _, _) -> {
                     if (failure instanceof AdminFailure) {
-                        err.println("nodetool: " + ControlCharacters.escape(String.valueOf(failure.getMessage())));
+                        err.println(
+                                "nodetool: "
+                                        + ControlCharacters.escape(
+                                                String.valueOf(failure.getMessage())));
                         err.flush();
                         return FAILED;
                     }

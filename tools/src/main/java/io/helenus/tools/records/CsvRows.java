@@ -49,10 +49,10 @@ public final class CsvRows implements Rows {
     private final List<String> fields = new ArrayList<>();
     private boolean[] quoted = new boolean[16];
 
-// What the escape characters of the current field were followed by.
-private int escapedQuotes;
-private boolean escapesSeparator;
-private boolean escapesOther;
+    // What the escape characters of the current field were followed by.
+    private int escapedQuotes;
+    private boolean escapesSeparator;
+    private boolean escapesOther;
 
     /// How whoever reads calls what can be chosen.
     public record Names(String fieldCharsMax, String escape) {}
@@ -60,7 +60,8 @@ private boolean escapesOther;
     /// @param file its name, for messages
     /// @param fieldCharsMax of a field in quotes; after as many one of them is taken to be missing
     /// @param recordCharsMax of a record; one that is longer ends the reading
-    public CsvRows(String file, Reader in, CsvDialect dialect, int fieldCharsMax, int recordCharsMax)
+    public CsvRows(
+            String file, Reader in, CsvDialect dialect, int fieldCharsMax, int recordCharsMax)
             throws IOException {
         this(
                 file,
@@ -152,10 +153,10 @@ private boolean escapesOther;
         while (more) {
             boolean isQuoted = peek() == dialect.quote();
             field.setLength(0);
-escapedQuotes = 0;
-escapesSeparator = false;
-escapesOther = false;
-if (isQuoted) {
+            escapedQuotes = 0;
+            escapesSeparator = false;
+            escapesOther = false;
+            if (isQuoted) {
                 String wrong = quotedField();
                 problem = problem == null ? wrong : problem;
             } else {
@@ -186,78 +187,78 @@ if (isQuoted) {
     }
 
     private void plainField() throws IOException {
-int start = at - recordStart;
-boolean escapes = dialect.escaping() != Escaping.IN_QUOTES;
-for (int c = peek(); !isFieldEnd(c); c = peek()) {
-at++;
-if (escapes && isEscape(c)) {
-c = peek();
-noteEscaped(c);
-if (c == END) {
-break;
-}
-at++;
-countLine(c);
-} else if (escapes && c == dialect.quote() && isUndecided()) {
-escapes = false;
-keepBackslashes(start, at - 1);
-}
-field.append((char) c);
-}
-if (escapes && escapesOther && isUndecided()) {
-keepBackslashes(start, at);
-}
-}
+        int start = at - recordStart;
+        boolean escapes = dialect.escaping() != Escaping.IN_QUOTES;
+        for (int c = peek(); !isFieldEnd(c); c = peek()) {
+            at++;
+            if (escapes && isEscape(c)) {
+                c = peek();
+                noteEscaped(c);
+                if (c == END) {
+                    break;
+                }
+                at++;
+                countLine(c);
+            } else if (escapes && c == dialect.quote() && isUndecided()) {
+                escapes = false;
+                keepBackslashes(start, at - 1);
+            }
+            field.append((char) c);
+        }
+        if (escapes && escapesOther && isUndecided()) {
+            keepBackslashes(start, at);
+        }
+    }
 
-private boolean isEscape(int c) {
-return c == dialect.escape() && dialect.escape() != dialect.quote();
-}
+    private boolean isEscape(int c) {
+        return c == dialect.escape() && dialect.escape() != dialect.quote();
+    }
 
-private void noteEscaped(int c) {
-if (c == dialect.quote()) {
-escapedQuotes++;
-} else if (c != END && isFieldEnd(c)) {
-escapesSeparator = true;
-} else if (c != dialect.escape()) {
-escapesOther = true;
-}
-}
+    private void noteEscaped(int c) {
+        if (c == dialect.quote()) {
+            escapedQuotes++;
+        } else if (c != END && isFieldEnd(c)) {
+            escapesSeparator = true;
+        } else if (c != dialect.escape()) {
+            escapesOther = true;
+        }
+    }
 
-/// Whether the field's backslashes may still turn out to be ordinary characters.
-private boolean isUndecided() {
-return dialect.escaping() == Escaping.DETECTED && escapedQuotes == 0 && !escapesSeparator;
-}
+    /// Whether the field's backslashes may still turn out to be ordinary characters.
+    private boolean isUndecided() {
+        return dialect.escaping() == Escaping.DETECTED && escapedQuotes == 0 && !escapesSeparator;
+    }
 
-/// Replaces the field with its raw text.
-///
-/// @param start relative to the record, as the buffer may have moved
-private void keepBackslashes(int start, int end) {
-field.setLength(0);
-field.append(buffer, recordStart + start, end - recordStart - start);
-}
+    /// Replaces the field with its raw text.
+    ///
+    /// @param start relative to the record, as the buffer may have moved
+    private void keepBackslashes(int start, int end) {
+        field.setLength(0);
+        field.append(buffer, recordStart + start, end - recordStart - start);
+    }
 
-/// Whether the quote that was just passed closes an escaped field with stray text after it. If so,
-/// appends that text.
-private boolean takesStrayText() throws IOException {
-boolean isEscaped = escapedQuotes > 1 || escapedQuotes == 1 && escapesOther;
-if (dialect.escaping() != Escaping.DETECTED || !isEscaped) {
-return false;
-}
-if (peek() == dialect.quote()) {
-at++;
-boolean isDoubled = !isFieldEnd(peek());
-at--;
-if (isDoubled) {
-return false;
-}
-}
-while (!isFieldEnd(peek())) {
-field.append((char) take());
-}
-return true;
-}
+    /// Whether the quote that was just passed closes an escaped field with stray text after it. If so,
+    /// appends that text.
+    private boolean takesStrayText() throws IOException {
+        boolean isEscaped = escapedQuotes > 1 || escapedQuotes == 1 && escapesOther;
+        if (dialect.escaping() != Escaping.DETECTED || !isEscaped) {
+            return false;
+        }
+        if (peek() == dialect.quote()) {
+            at++;
+            boolean isDoubled = !isFieldEnd(peek());
+            at--;
+            if (isDoubled) {
+                return false;
+            }
+        }
+        while (!isFieldEnd(peek())) {
+            field.append((char) take());
+        }
+        return true;
+    }
 
-/// Counts the line that a character within a field ends, after it was passed.
+    /// Counts the line that a character within a field ends, after it was passed.
     private void countLine(int c) throws IOException {
         if (c == '\n' || c == '\r' && peek() != '\n') {
             line++;
@@ -269,8 +270,8 @@ return true;
         long opened = line;
         int lineEnd = -1; // of the line in which it opens, from the record's start
         at++; // the quote
-int start = at - recordStart;
-boolean escapes = true;
+        int start = at - recordStart;
+        boolean escapes = true;
         while (true) {
             int c = peek();
             if (c == END) {
@@ -279,22 +280,22 @@ boolean escapes = true;
             }
             at++;
             if (escapes && isEscape(c)) {
-c = peek();
-if (c == END) {
-continue;
-}
-noteEscaped(c);
-escapesSeparator = false; // between quotes a separator needs no escape
-escapesOther |= isFieldEnd(c);
-at++;
-} else if (c == dialect.quote()) {
-if (escapes && isUndecided() && (escapesOther || peek() == dialect.quote())) {
-escapes = false;
-keepBackslashes(start, at - 1);
-} else if (line == opened && takesStrayText()) {
-return null;
-}
-if (peek() != dialect.quote()) {
+                c = peek();
+                if (c == END) {
+                    continue;
+                }
+                noteEscaped(c);
+                escapesSeparator = false; // between quotes a separator needs no escape
+                escapesOther |= isFieldEnd(c);
+                at++;
+            } else if (c == dialect.quote()) {
+                if (escapes && isUndecided() && (escapesOther || peek() == dialect.quote())) {
+                    escapes = false;
+                    keepBackslashes(start, at - 1);
+                } else if (line == opened && takesStrayText()) {
+                    return null;
+                }
+                if (peek() != dialect.quote()) {
                     return afterQuote(opened, lineEnd);
                 }
                 at++;

@@ -24,7 +24,8 @@ public final class JsonRows implements Rows {
 
     /// @param comment begins lines that are passed over; 0 for none
     /// @param recordCharsMax of a record; one that is longer ends the reading
-    public JsonRows(String file, Reader reader, char comment, int recordCharsMax) throws IOException {
+    public JsonRows(String file, Reader reader, char comment, int recordCharsMax)
+            throws IOException {
         this.file = file;
         this.comment = comment;
         this.recordCharsMax = recordCharsMax;

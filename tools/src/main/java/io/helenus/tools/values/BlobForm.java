@@ -9,9 +9,9 @@ public enum BlobForm {
     /// An option says so; `0x` may be missing.
     HEX_CHOSEN,
     HEX,
-/// As [#HEX], for a command that reads no other form.
-CQL,
-BASE64,
+    /// As [#HEX], for a command that reads no other form.
+    CQL,
+    BASE64,
     /// Nothing was seen yet, or nothing that has one meaning only.
     UNKNOWN;
 
@@ -70,7 +70,8 @@ BASE64,
     private BadRowException none(String text, String expected) {
         String form =
                 expected.equals(PREFIX)
-                        ? "it must begin with 0x and have two hexadecimal digits a byte" + (this == CQL ? "" : " (--blob base64 reads Base64)")
+                        ? "it must begin with 0x and have two hexadecimal digits a byte"
+                                + (this == CQL ? "" : " (--blob base64 reads Base64)")
                         : "it must be in " + expected + ", as the others or --blob say";
         return new BadRowException("'%s' is no blob: %s".formatted(shortened(text), form));
     }

@@ -47,7 +47,8 @@ final class DigitDates {
 
     /// Reads `19900304` as ISO 8601, and CQL's day count if its year has four digits.
     static LocalDate date(String digits, ValueDialect dialect) throws BadRowException {
-        if (digits.length() == DATE_DIGITS && (digits.charAt(0) == '1' || digits.charAt(0) == '2')) {
+        if (digits.length() == DATE_DIGITS
+                && (digits.charAt(0) == '1' || digits.charAt(0) == '2')) {
             int number = Integer.parseInt(digits);
             return LocalDate.of(number / 10_000, number / 100 % 100, number % 100);
         }

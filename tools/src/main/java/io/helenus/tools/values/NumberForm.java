@@ -1,7 +1,7 @@
 package io.helenus.tools.values;
 
-import java.util.Locale;
 import java.math.BigDecimal;
+import java.util.Locale;
 import java.util.regex.Pattern;
 
 /// How the numbers of a column are written: with a decimal point, as in CQL, or with a decimal comma. The
@@ -18,9 +18,9 @@ public final class NumberForm implements NumberSyntax {
     private static final int EXACT_DIGITS = 15;
 
     /// From here on spreadsheets save integers rounded, as in `1.23457E+11`.
-private static final int SPREADSHEET_DIGITS = 12;
+    private static final int SPREADSHEET_DIGITS = 12;
 
-private static final Pattern OTHER_GROUPS =
+    private static final Pattern OTHER_GROUPS =
             Pattern.compile("(?<=[0-9])[ '\u00A0\u2009\u202F\u2019](?=[0-9]{3}(?![0-9]))");
 
     /// What a decimal mark is known by.
@@ -50,15 +50,17 @@ private static final Pattern OTHER_GROUPS =
     }
 
     @Override
-public NumberSyntax unquoted() { return STANDARD; }
+    public NumberSyntax unquoted() {
+        return STANDARD;
+    }
 
-@Override
-public String integer(String text) throws BadRowException {
+    @Override
+    public String integer(String text) throws BadRowException {
         return isDigits(text) ? text : whole(text);
     }
 
     @Override
-public String real(String text) throws BadRowException {
+    public String real(String text) throws BadRowException {
         boolean isPlain = decimal == '.' && evidence != Evidence.DOUBTFUL && isPlain(text);
         return isPlain ? text : standard(text, false);
     }
@@ -100,8 +102,12 @@ public String real(String text) throws BadRowException {
             return number; // the type says what is wrong
         }
         long digits = (long) value.precision() - value.scale();
-boolean isFromSpreadsheet = number.contains("E+") && digits >= SPREADSHEET_DIGITS && value.scale() < 0 && value.precision() > 2;
-if (exponent >= 0 && digits > EXACT_DIGITS || isFromSpreadsheet) {
+        boolean isFromSpreadsheet =
+                number.contains("E+")
+                        && digits >= SPREADSHEET_DIGITS
+                        && value.scale() < 0
+                        && value.precision() > 2;
+        if (exponent >= 0 && digits > EXACT_DIGITS || isFromSpreadsheet) {
             throw new BadRowException(
                     "'%s' is no whole number any more: its last digits were rounded away"
                             .formatted(text));
@@ -144,7 +150,8 @@ if (exponent >= 0 && digits > EXACT_DIGITS || isFromSpreadsheet) {
 
     /// As pandas and others write it.
     private static String infinite(String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) { case "inf", "+inf", "∞" -> "Infinity";
+        return switch (text.toLowerCase(Locale.ROOT)) {
+            case "inf", "+inf", "∞" -> "Infinity";
             case "-inf", "-∞" -> "-Infinity";
             case "nan" -> "NaN";
             default -> text;

@@ -128,13 +128,17 @@ final class TimeReader {
             throw new DateTimeException("the format does not determine year, month and day");
         }
         if (day.getDayOfMonth() >= SHORTEST_MONTH || day.getDayOfMonth() == 1) {
-TemporalAccessor fields = format.parseUnresolved(text, new ParsePosition(0));
-if (fields != null && fields.isSupported(ChronoField.DAY_OF_MONTH)) {
-boolean isEndOfDay = fields.isSupported(ChronoField.HOUR_OF_DAY) && fields.getLong(ChronoField.HOUR_OF_DAY) == HOURS_PER_DAY;
-var _ = day.minusDays(isEndOfDay ? 1 : 0).withDayOfMonth((int) fields.getLong(ChronoField.DAY_OF_MONTH));
-}
-}
-return day;
+            TemporalAccessor fields = format.parseUnresolved(text, new ParsePosition(0));
+            if (fields != null && fields.isSupported(ChronoField.DAY_OF_MONTH)) {
+                boolean isEndOfDay =
+                        fields.isSupported(ChronoField.HOUR_OF_DAY)
+                                && fields.getLong(ChronoField.HOUR_OF_DAY) == HOURS_PER_DAY;
+                var _ =
+                        day.minusDays(isEndOfDay ? 1 : 0)
+                                .withDayOfMonth((int) fields.getLong(ChronoField.DAY_OF_MONTH));
+            }
+        }
+        return day;
     }
 
     private Instant matched() {

@@ -179,7 +179,8 @@ public final class ValueReader {
         if (!ScalarReader.isScalar(type) || isJson && isText(type)) {
             throw new BadRowException(
                     "%s is not a valid %s: it must be in %s"
-                            .formatted(token, type.cqlName(), isText(type) ? "quotes" : "brackets"));
+                            .formatted(
+                                    token, type.cqlName(), isText(type) ? "quotes" : "brackets"));
         }
         if (isNumber) {
             requireOneNumber(token, numbers);

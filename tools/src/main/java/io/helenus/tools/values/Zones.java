@@ -54,7 +54,8 @@ final class Zones {
         if (offsets.size() != 1) {
             throw new DateTimeException(
                     "this time %s in %s because the clocks change; write it with its offset"
-                            .formatted(offsets.isEmpty() ? "does not exist" : "occurs twice", zone));
+                            .formatted(
+                                    offsets.isEmpty() ? "does not exist" : "occurs twice", zone));
         }
         return time.toInstant(offsets.getFirst());
     }

@@ -3,9 +3,9 @@ package io.helenus.tools.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.tools.records.CsvDialect;
 import com.datastax.oss.driver.api.core.CqlSession;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.records.CsvDialect;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -185,7 +185,8 @@ class ExportFaultTest {
                     new RowFormat(
                             InputOptions.Format.CSV,
                             new CsvDialect(',', '"', '"', (char) 0, ""),
-                            table.selectOrder(), false);
+                            table.selectOrder(),
+                            false);
             assertThatThrownBy(() -> job.run(failing, table, table.selectOrder(), "", 0, format, 4))
                     .hasCauseInstanceOf(OutOfMemoryError.class);
         }

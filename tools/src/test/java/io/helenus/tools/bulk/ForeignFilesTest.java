@@ -167,8 +167,16 @@ class ForeignFilesTest {
                         "day, at",
                         "[day='2024-05-01', at='2024-05-01T10:00:00.123Z']",
                         "[day='2024-05-02', at=null]"),
-                new Foreign("local.csv", "id,at\n1,2024-01-05 10:15:00\n2,1704449700\n", "Rejected       0", "at", "[at='2024-01-05T01:15:00.000Z']", "[at='2024-01-05T10:15:00.000Z']").with("--time-zone", "Asia/Tokyo", "--epoch-unit", "s"),
-new Foreign( "words.csv",
+                new Foreign(
+                                "local.csv",
+                                "id,at\n1,2024-01-05 10:15:00\n2,1704449700\n",
+                                "Rejected       0",
+                                "at",
+                                "[at='2024-01-05T01:15:00.000Z']",
+                                "[at='2024-01-05T10:15:00.000Z']")
+                        .with("--time-zone", "Asia/Tokyo", "--epoch-unit", "s"),
+                new Foreign(
+                        "words.csv",
                         "id,ok\n1,T\n2,no\n",
                         "Rejected       0",
                         "ok",
@@ -272,23 +280,42 @@ new Foreign( "words.csv",
     }
 
     @Test
-void aHeaderIsNotTakenForARow() throws IOException {
-byte[] text = "id,txt\n1,a\n".getBytes(StandardCharsets.UTF_8);
-assertThat(imported("h.csv", text, List.of("--columns", "id,txt"))).isEqualTo(1);
-assertThat(node.out()).contains("h.csv:1: it has the names of the columns: --header");
-}
+    void aHeaderIsNotTakenForARow() throws IOException {
+        byte[] text = "id,txt\n1,a\n".getBytes(StandardCharsets.UTF_8);
+        assertThat(imported("h.csv", text, List.of("--columns", "id,txt"))).isEqualTo(1);
+        assertThat(node.out()).contains("h.csv:1: it has the names of the columns: --header");
+    }
 
-@Test
-void formulasAreEscapedAndComeBack() throws IOException {
-String text = "id,n,txt\n1,-1,\"'=1+1;b\"\n";
-assertThat(imported("f.csv", text.getBytes(StandardCharsets.UTF_8), List.of("--escape-formulas"))).isZero();
-assertThat(node.rows("SELECT txt FROM ks.t")).containsExactly("[txt='=1+1;b']");
-Path out = directory.resolve("formulas.csv");
-assertThat(node.run("export", "--table", "ks.t", "--host", node.client(), "--columns", "id,n,txt", "--escape-formulas", "--output", out.toString())).as(node.err()).isZero();
-assertThat(out).hasContent(text);
-}
+    @Test
+    void formulasAreEscapedAndComeBack() throws IOException {
+        String text = "id,n,txt\n1,-1,\"'=1+1;b\"\n";
+        assertThat(
+                        imported(
+                                "f.csv",
+                                text.getBytes(StandardCharsets.UTF_8),
+                                List.of("--escape-formulas")))
+                .isZero();
+        assertThat(node.rows("SELECT txt FROM ks.t")).containsExactly("[txt='=1+1;b']");
+        Path out = directory.resolve("formulas.csv");
+        assertThat(
+                        node.run(
+                                "export",
+                                "--table",
+                                "ks.t",
+                                "--host",
+                                node.client(),
+                                "--columns",
+                                "id,n,txt",
+                                "--escape-formulas",
+                                "--output",
+                                out.toString()))
+                .as(node.err())
+                .isZero();
+        assertThat(out).hasContent(text);
+    }
 
-@Test void columnsOfOptionsMustBeThere() throws IOException {
+    @Test
+    void columnsOfOptionsMustBeThere() throws IOException {
         byte[] text = "id,n\n1,2\n".getBytes(StandardCharsets.UTF_8);
 
         assertThat(imported("c.csv", text, List.of("--decimal", "amt=comma"))).isEqualTo(1);

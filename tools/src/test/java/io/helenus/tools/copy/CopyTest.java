@@ -368,51 +368,68 @@ class CopyTest {
     }
 
     @Test
-void aHeaderThatMisplacesOneColumnIsNoticed() throws IOException {
-shell.execute("CREATE TABLE %s (k int PRIMARY KEY, details text, name text)".formatted(table));
-shell.write("moved.csv", "K,Name,Description\n1,a,b\n");
-assertThat(shell.run("COPY %s FROM 'moved.csv' WITH HEADER=true".formatted(table))).isEqualTo(2);
-assertThat(shell.err).contains("another order");
-assertThat(shell.rows("SELECT * FROM " + table)).isEmpty();
-}
+    void aHeaderThatMisplacesOneColumnIsNoticed() throws IOException {
+        shell.execute(
+                "CREATE TABLE %s (k int PRIMARY KEY, details text, name text)".formatted(table));
+        shell.write("moved.csv", "K,Name,Description\n1,a,b\n");
+        assertThat(shell.run("COPY %s FROM 'moved.csv' WITH HEADER=true".formatted(table)))
+                .isEqualTo(2);
+        assertThat(shell.err).contains("another order");
+        assertThat(shell.rows("SELECT * FROM " + table)).isEmpty();
+    }
 
-@Test
-void filesOfOtherProgramsAreReadWithoutOptions() throws IOException {
-shell.execute("CREATE TABLE %s (k int PRIMARY KEY, d date, l list<text>, t text)".formatted(table));
-shell.write("other.csv", "1,19851102,\"[\"\"oil, olive\"\",\"\"caf\\u00e9\"\"]\",C:\\temp\n");
-assertThat(shell.run("COPY %s FROM 'other.csv'".formatted(table))).as(shell.err).isZero();
-assertThat(shell.rows("SELECT * FROM " + table)).containsExactly("[k=1, d='1985-11-02', l=['oil, olive', 'café'], t='C:\\temp']");
-}
+    @Test
+    void filesOfOtherProgramsAreReadWithoutOptions() throws IOException {
+        shell.execute(
+                "CREATE TABLE %s (k int PRIMARY KEY, d date, l list<text>, t text)"
+                        .formatted(table));
+        shell.write(
+                "other.csv", "1,19851102,\"[\"\"oil, olive\"\",\"\"caf\\u00e9\"\"]\",C:\\temp\n");
+        assertThat(shell.run("COPY %s FROM 'other.csv'".formatted(table))).as(shell.err).isZero();
+        assertThat(shell.rows("SELECT * FROM " + table))
+                .containsExactly("[k=1, d='1985-11-02', l=['oil, olive', 'café'], t='C:\\temp']");
+    }
 
-@Test
-void everyEarlierErrorFileIsKept() throws IOException {
-shell.execute("CREATE TABLE %s (k int PRIMARY KEY)".formatted(table));
-shell.write("again/in.csv", "x\n");
-String copy = "COPY %s FROM 'again/in.csv' WITH ERRFILE='again/err';".formatted(table);
-assertThat(shell.run(copy.repeat(5))).isEqualTo(2);
-assertThat(shell.err.lines().filter(line -> line.contains("failed rows written to"))).hasSize(5);
-try (Stream<Path> files = Files.list(shell.file("again"))) {
-assertThat(files).hasSize(6);
-}
-}
+    @Test
+    void everyEarlierErrorFileIsKept() throws IOException {
+        shell.execute("CREATE TABLE %s (k int PRIMARY KEY)".formatted(table));
+        shell.write("again/in.csv", "x\n");
+        String copy = "COPY %s FROM 'again/in.csv' WITH ERRFILE='again/err';".formatted(table);
+        assertThat(shell.run(copy.repeat(5))).isEqualTo(2);
+        assertThat(shell.err.lines().filter(line -> line.contains("failed rows written to")))
+                .hasSize(5);
+        try (Stream<Path> files = Files.list(shell.file("again"))) {
+            assertThat(files).hasSize(6);
+        }
+    }
 
-@Test
-void formulasAreEscapedAndComeBack() throws IOException {
-shell.execute("CREATE TABLE %s (k int, c int, \"=v\" text, PRIMARY KEY (k, c))".formatted(table));
-List<String> texts = List.of("=1+1", "''@a", "a\",=2", "b;=3", "''b");
-for (int i = 0; i < texts.size(); i++) {
-shell.execute("INSERT INTO %s (k, c, \"=v\") VALUES (-1, %d, '%s')".formatted(table, i, texts.get(i)));
-}
-List<String> before = shell.rows("SELECT * FROM " + table);
-String copy = "COPY %s %s 'f.csv' WITH HEADER=true AND ESCAPEFORMULAS=true";
-assertThat(shell.run(copy.formatted(table, "TO"))).as(shell.err).isZero();
-assertThat(shell.read("f.csv").lines()).containsExactly("k,c,'=v", "-1,0,'=1+1", "-1,1,''@a", "-1,2,\"a\"\",=2\"", "-1,3,\"b;=3\"", "-1,4,'b");
-shell.execute("TRUNCATE " + table);
-assertThat(shell.run(copy.formatted(table, "FROM"))).as(shell.err).isZero();
-assertThat(shell.rows("SELECT * FROM " + table)).isEqualTo(before);
-}
+    @Test
+    void formulasAreEscapedAndComeBack() throws IOException {
+        shell.execute(
+                "CREATE TABLE %s (k int, c int, \"=v\" text, PRIMARY KEY (k, c))".formatted(table));
+        List<String> texts = List.of("=1+1", "''@a", "a\",=2", "b;=3", "''b");
+        for (int i = 0; i < texts.size(); i++) {
+            shell.execute(
+                    "INSERT INTO %s (k, c, \"=v\") VALUES (-1, %d, '%s')"
+                            .formatted(table, i, texts.get(i)));
+        }
+        List<String> before = shell.rows("SELECT * FROM " + table);
+        String copy = "COPY %s %s 'f.csv' WITH HEADER=true AND ESCAPEFORMULAS=true";
+        assertThat(shell.run(copy.formatted(table, "TO"))).as(shell.err).isZero();
+        assertThat(shell.read("f.csv").lines())
+                .containsExactly(
+                        "k,c,'=v",
+                        "-1,0,'=1+1",
+                        "-1,1,''@a",
+                        "-1,2,\"a\"\",=2\"",
+                        "-1,3,\"b;=3\"",
+                        "-1,4,'b");
+        shell.execute("TRUNCATE " + table);
+        assertThat(shell.run(copy.formatted(table, "FROM"))).as(shell.err).isZero();
+        assertThat(shell.rows("SELECT * FROM " + table)).isEqualTo(before);
+    }
 
-record Wrong(String command, String named) {}
+    record Wrong(String command, String named) {}
 
     static Stream<Wrong> wrong() {
         return Stream.of(
@@ -423,9 +440,11 @@ record Wrong(String command, String named) {}
                         "COPY ks.wrong (v) FROM 'x'", "Primary key column 'k' missing or skipped"),
                 new Wrong("COPY ks.wrong FROM 'x'", "Can't open 'x' for reading"),
                 new Wrong("COPY ks.wrong TO 'no/folder/x'", "Can't open 'no/folder/x' for writing"),
-                new Wrong("COPY ks.wrong TO 'x' WITH ESCAPEFORMULAS=true AND ESCAPE='!'", "ESCAPEFORMULAS needs"),
-new Wrong("COPY ks.wrong FROM 'x' WITH EPOCHUNIT=days", "EPOCHUNIT is 'days'"),
-new Wrong("COPY ks.wrong TO x", "Improper COPY command"),
+                new Wrong(
+                        "COPY ks.wrong TO 'x' WITH ESCAPEFORMULAS=true AND ESCAPE='!'",
+                        "ESCAPEFORMULAS needs"),
+                new Wrong("COPY ks.wrong FROM 'x' WITH EPOCHUNIT=days", "EPOCHUNIT is 'days'"),
+                new Wrong("COPY ks.wrong TO x", "Improper COPY command"),
                 new Wrong("COPY ks.wrong TO 'x' WITH", "Improper COPY command"),
                 new Wrong("COPY ks.wrong TO 'x' WITH FOO=1", "Unrecognized COPY TO options: foo"),
                 new Wrong("COPY ks.wrong FROM 'x' WITH HEADER=yes", "HEADER is 'yes'"),

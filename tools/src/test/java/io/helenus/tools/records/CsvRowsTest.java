@@ -3,7 +3,6 @@ package io.helenus.tools.records;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import java.io.IOException;
 import java.io.StringReader;
 import java.util.ArrayList;
@@ -13,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CsvRowsTest {
@@ -124,7 +124,11 @@ class CsvRowsTest {
     }
 
     @ParameterizedTest
-@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
                     "a \\"b\\", c\\\\d",e\\\\f    | 1:"a "b", c\\d"<e\\f>
                     C:\\temp,"D:\\x, y"          | 1:<C:\\temp>"D:\\x, y"
                     \\\\host\\share,a\\,b        | 1:<\\\\host\\share><a,b>
@@ -133,12 +137,14 @@ class CsvRowsTest {
                     "\\Go\\"" on""\",1           | 1:"Go" on""\""<1>
                     "a"b,1                       | 1!"a"<1>
                     """)
-void eachFieldShowsWhetherItsBackslashesEscape(String text, String record) throws IOException {
-CsvDialect copy = new CsvDialect(',', '"', '\\', CsvDialect.Escaping.DETECTED, (char) 0, "");
-assertThat(read(text + "\nx,y", copy)).containsExactly(record, "2:<x><y>");
-}
+    void eachFieldShowsWhetherItsBackslashesEscape(String text, String record) throws IOException {
+        CsvDialect copy =
+                new CsvDialect(',', '"', '\\', CsvDialect.Escaping.DETECTED, (char) 0, "");
+        assertThat(read(text + "\nx,y", copy)).containsExactly(record, "2:<x><y>");
+    }
 
-@Test void dialects() throws IOException {
+    @Test
+    void dialects() throws IOException {
         CsvDialect other = new CsvDialect('|', '\'', '\\', '#', "NULL");
         assertThat(read("# comment\na|'b|c'|d\\|e\n#\n'it\\'s'", other))
                 .containsExactly("2:<a>\"b|c\"<d|e>", "4:\"it's\"");

@@ -148,7 +148,8 @@ class BothReadersTest {
         ValueReader copy =
                 with(ValueDialect.COPY, TimePattern.of("%d.%m.%Y %H:%M", true).formatter(), null);
         for (ValueReader reader : List.of(bulk, copy)) {
-            assertThat(read(reader, "timestamp", "29.02.2024 10:00")).isEqualTo("2024-02-29 09:00Z");
+            assertThat(read(reader, "timestamp", "29.02.2024 10:00"))
+                    .isEqualTo("2024-02-29 09:00Z");
             for (String text : List.of("30.02.2024 10:00", "31.04.2024 24:00")) {
                 assertThatThrownBy(() -> read(reader, "timestamp", text))
                         .hasMessageContaining("Invalid date");
@@ -182,7 +183,8 @@ class BothReadersTest {
         reader.expect(new ColumnForms(new NumberMarks(",", "."), BlobForm.CQL));
         assertThat(read(reader, "list<double>", "[1.234,5, 2,25]")).isEqualTo("[1234.5, 2.25]");
         assertThat(read(reader, "list<int>", "[1,2]")).isEqualTo("[1, 2]");
-        assertThatThrownBy(() -> read(reader, "double", "1.5")).hasMessageContaining("THOUSANDSSEP");
+        assertThatThrownBy(() -> read(reader, "double", "1.5"))
+                .hasMessageContaining("THOUSANDSSEP");
         reader.expect(new ColumnForms(new NumberMarks(".", ","), BlobForm.CQL));
         assertThat(read(reader, "list<int>", "[1,234,567, 2]")).isEqualTo("[1234567, 2]");
         reader.expect(new ColumnForms(new NumberMarks(",", ""), BlobForm.CQL));

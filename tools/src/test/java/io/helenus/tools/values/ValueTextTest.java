@@ -85,8 +85,8 @@ class ValueTextTest {
             throws BadRowException {
         byte[] value = read(type, text);
         StringBuilder field = new StringBuilder();
-new ValueWriter(LiteralStyle.CQL).field(type(type), value, 0, value.length, field);
-String csv = field.toString();
+        new ValueWriter(LiteralStyle.CQL).field(type(type), value, 0, value.length, field);
+        String csv = field.toString();
         assertThat(csv).isEqualTo(written);
         assertThat(hex(read(type, csv))).isEqualTo(hex(value));
         StringBuilder json = new StringBuilder();
@@ -148,18 +148,23 @@ String csv = field.toString();
     }
 
     @Test
-void jsonHasTextInQuotesAndRealDates() {
-assertThatThrownBy(() -> readJson("list<text>", "[a]")).hasMessageContaining("must be in quotes");
-assertThatThrownBy(() -> readJson("map<text, timestamp>", "{\"a\": \"2023-06-31T10:00:00Z\"}")).hasMessageContaining("JUNE 31");
-}
+    void jsonHasTextInQuotesAndRealDates() {
+        assertThatThrownBy(() -> readJson("list<text>", "[a]"))
+                .hasMessageContaining("must be in quotes");
+        assertThatThrownBy(
+                        () -> readJson("map<text, timestamp>", "{\"a\": \"2023-06-31T10:00:00Z\"}"))
+                .hasMessageContaining("JUNE 31");
+    }
 
-@Test void timesMayBeWrittenOtherwise() throws BadRowException {
+    @Test
+    void timesMayBeWrittenOtherwise() throws BadRowException {
         TimeFormats formats =
                 new TimeFormats(
                         TimeFormats.of("dd.MM.yyyy HH:mm"),
                         TimeFormats.of("dd.MM.yyyy"),
                         TimeFormats.of("HHmm"),
-                        java.time.ZoneId.of("Europe/Berlin"), null);
+                        java.time.ZoneId.of("Europe/Berlin"),
+                        null);
         ByteWriter out = new ByteWriter();
         ValueReader reader = new ValueReader(formats, BooleanWords.USUAL);
         reader.read(type("timestamp"), "01.02.2024 13:00", out);
