@@ -168,14 +168,6 @@ class ForeignFilesTest {
                         "[day='2024-05-01', at='2024-05-01T10:00:00.123Z']",
                         "[day='2024-05-02', at=null]"),
                 new Foreign(
-                                "local.csv",
-                                "id,at\n1,2024-01-05 10:15:00\n2,1704449700\n",
-                                "Rejected       0",
-                                "at",
-                                "[at='2024-01-05T01:15:00.000Z']",
-                                "[at='2024-01-05T10:15:00.000Z']")
-                        .with("--time-zone", "Asia/Tokyo", "--epoch-unit", "s"),
-                new Foreign(
                         "words.csv",
                         "id,ok\n1,T\n2,no\n",
                         "Rejected       0",
@@ -277,6 +269,19 @@ class ForeignFilesTest {
                 .isEqualTo(1);
         assertThat(node.err()).contains("late.csv:5002: " + file.reason()).contains("--");
         assertThat(node.rows("SELECT id FROM ks.t LIMIT 1")).isEmpty();
+    }
+
+    @Test
+    void theTimeZoneAndUnitNeedNoFormat() throws IOException {
+        filesOfOtherToolsAreReadRight(
+                new Foreign(
+                                "local.csv",
+                                "id,at\n1,2024-01-05 10:15:00\n2,1704449700\n",
+                                "Rejected       0",
+                                "at",
+                                "[at='2024-01-05T01:15:00.000Z']",
+                                "[at='2024-01-05T10:15:00.000Z']")
+                        .with("--time-zone", "Asia/Tokyo", "--epoch-unit", "s"));
     }
 
     @Test
