@@ -29,6 +29,9 @@ public final class Manifest implements AutoCloseable {
     private final ManifestFormat format;
     private final long foundWrittenMillis;
 
+    /// A copy from the state: hint replay reads it, and must not wait for the lock, which is held during an fsync.
+    private volatile long truncatedAtMicros;
+
     // Guarded by this.
     private ManifestState state = new ManifestState();
     private final SortedSet<Long> forgotten = new TreeSet<>(); // which the file does not say yet
@@ -67,12 +70,14 @@ public final class Manifest implements AutoCloseable {
             foundWrittenMillis = 0;
             requireNoSSTables();
             apply(state, initial);
+            truncatedAtMicros = state.truncatedAtMicros;
             file = rewrite(state);
             return;
         }
         foundWrittenMillis = files.lastModifiedMillis(path);
         byte[] content = readAll();
         ManifestFormat.Read read = format.read(path, content, state);
+        truncatedAtMicros = state.truncatedAtMicros;
         number = read.edits();
         bytes = read.validBytes();
         rewrittenBytes = bytes;
@@ -135,6 +140,7 @@ public final class Manifest implements AutoCloseable {
         mustRewrite = false;
         forgotten.clear();
         state = changed;
+        truncatedAtMicros = changed.truncatedAtMicros;
     }
 
     private static void apply(ManifestState to, ManifestEdit edit) {
@@ -250,9 +256,9 @@ public final class Manifest implements AutoCloseable {
         return state.replayPosition;
     }
 
-    /// Microseconds; 0 if it never was.
-    public synchronized long truncatedAtMicros() {
-        return state.truncatedAtMicros;
+    /// Microseconds; 0 if it never was. Never blocks.
+    public long truncatedAtMicros() {
+        return truncatedAtMicros;
     }
 
     /// Tables that are to be truncated, too, if the process ended before they were.

@@ -1,5 +1,7 @@
 package io.helenus.engine.storage.manifest;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.FutureTask;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,6 +66,18 @@ class ManifestTest {
             assertThat(manifest.replayPosition()).isEqualTo(10);
             assertThat(manifest.truncatedAtMicros()).isEqualTo(123);
             assertThat(manifest.takeGeneration()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void theTruncationTimeIsReadWhileAnotherThreadHoldsTheManifest() throws Exception {
+        try (Manifest manifest = open()) {
+            manifest.append(new ManifestEdit().truncated(123, 44));
+            FutureTask<Long> read = new FutureTask<>(manifest::truncatedAtMicros);
+            synchronized (manifest) { // as an append does whose fsync stalls
+                Thread.ofPlatform().daemon().start(read);
+                assertThat(read.get(1, TimeUnit.MINUTES)).isEqualTo(123);
+            }
         }
     }
 
