@@ -236,6 +236,11 @@ final class FollowedWrites {
             turn.end();
             callback.failed(failure);
         }
+
+        @Override
+        public boolean isExpired() {
+            return callback.isExpired();
+        }
     }
 
     /// A write that had to wait, and whose turn it is.
@@ -252,6 +257,10 @@ final class FollowedWrites {
 
         @Override
         public void run() {
+            if (end.isExpired()) {
+                end.failed(RequestDroppedException.expired());
+                return;
+            }
             if (!storage.mayWrite()) {
                 storage.whenMayWrite(() -> executor.execute(this));
                 return;
