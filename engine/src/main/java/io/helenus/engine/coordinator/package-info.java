@@ -34,7 +34,9 @@
 /// | `Batchlog`          | what this node keeps for others; writes what they have left                    |
 /// | `LateWrites`        | writes what is late to those who have its rows now                             |
 /// | `Handover`          | gives others what this node keeps for them, before it leaves                   |
-/// | `ReplicaServer`     | does what other nodes ask this one for                                         |
+/// | `ReplicaServer`     | serves the requests of other coordinators                                      |
+/// | `ReplicaAdmission`  | admits all replica work, with a deadline and a memory budget                   |
+/// | `LocalWrites`       | applies writes to this node's storage                                          |
 /// | `FollowedWrites`    | writes to tables that have materialized views                                  |
 /// | `LongWrite`         | one of those from which very much follows                                      |
 /// | `FollowingReplicas` | tells other nodes of the views' rows that they have                            |
@@ -67,6 +69,25 @@
 /// that counts for it ([io.helenus.engine.coordinator.KeptWrite]). If the replica has other rows by the time that it could
 /// have the write, those get it who have its rows now ([io.helenus.engine.coordinator.LateWrites]). A node that leaves its
 /// cluster has none of that left when it is gone ([io.helenus.engine.coordinator.Handover]).
+///
+/// # Admission, deadlines and overload
+///
+/// Every request to this node as one of several replicas, from another coordinator or from its own, is a [ReplicaTask] that
+/// [ReplicaAdmission] starts. A task that does not finish at once is charged to a [ReplicaBudget] until it does.
+///
+/// | the task waits for | in | at its deadline |
+/// |---|---|---|
+/// | the coordinator's epoch | [EpochWaitQueue] | it is removed |
+/// | a flush, or a commit log segment | [StorageWaitQueue] | it is removed |
+/// | a partition lock, or a reader thread | [PartitionQueues], the reader pool | it stays charged, and is dropped when its turn comes |
+/// | an fsync, or other replicas | storage, [WriteRound] | it stays charged and goes on, but is not acknowledged |
+///
+/// A full budget rejects new tasks, hints and counter increments first ([WriteOrigin]). Gossip and the metadata log never
+/// pass through it. The coordinator resends a rejected write while its client waits, and otherwise stores a hint; the local
+/// replica gets hints like any other.
+///
+/// A write's deadline counts from the choice of its replicas, and no acknowledgement counts after it. Topology changes rely
+/// on that: they wait for the longest write timeout before they stream.
 ///
 /// # Conditional writes to several replicas
 ///

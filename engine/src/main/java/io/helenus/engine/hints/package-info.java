@@ -29,7 +29,8 @@
 /// A hint is in a file, as far as a crash of the process is concerned, when `Written` is told so, usually
 /// within a millisecond. It is on stable storage after `hints_flush_period`. Hints are delivered in the order
 /// of their files, at least once: a host may get again what it took right before a restart. None is delivered
-/// after its time.
+/// after its time. A failed fsync is logged, and [io.helenus.engine.hints.Hints#forceAll] reports it to every caller whose
+/// hints it may have covered. The host of a hint may be this node itself, if its own replica dropped the write.
 ///
 /// A file is deleted when all in it was taken, refused for good or too old, or when an operator wants it. What is
 /// kept for a host that has left the cluster goes to those who have its rows; before this node leaves, others get all

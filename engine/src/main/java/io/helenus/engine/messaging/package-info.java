@@ -103,6 +103,9 @@
 /// but for urgent ones, for the whole node; above the limit nothing more is read there, and TCP holds
 /// the peer back. A buffer grows with the bytes that come, never with a length that is claimed.
 ///
+/// A message counts as handled when its handler returns. A handler that keeps a request longer must bound what it keeps,
+/// and refuse the rest with [io.helenus.engine.messaging.Messenger#reject].
+///
 /// # On the wire
 ///
 /// All protocols between nodes share one port, `storage_port`. The side that connects says what it wants
