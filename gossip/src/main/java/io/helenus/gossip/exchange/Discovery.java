@@ -78,7 +78,7 @@ final class Discovery {
             NodeView view = view(node);
             String conflict = conflict(view);
             if (conflict != null) {
-                return new DiscoveryOutcome.Conflict(conflict);
+                return new DiscoveryOutcome.Conflict(conflict, view.heartbeat());
             }
             nodes.add(view);
         }

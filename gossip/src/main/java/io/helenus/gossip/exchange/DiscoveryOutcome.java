@@ -21,7 +21,9 @@ public sealed interface DiscoveryOutcome {
 
     /// The cluster has another node with this address, or another address for this node, and that
     /// one is up.
-    record Conflict(String why) implements DiscoveryOutcome {}
+    ///
+    /// @param heartbeat of the other node; it advances while that node is alive
+    record Conflict(String why, long heartbeat) implements DiscoveryOutcome {}
 
     /// A seed says that this node is none of its cluster.
     record Refused(Endpoint by, String why) implements DiscoveryOutcome {}

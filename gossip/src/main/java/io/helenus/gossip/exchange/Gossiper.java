@@ -37,6 +37,7 @@ public final class Gossiper {
     private boolean isSeed;
     private Phase phase = Phase.STARTING;
     private @Nullable Discovery discovery;
+    private @Nullable Endpoint establishedPeer;
     private long lastVersion;
 
     // Of the call that runs.
@@ -161,18 +162,52 @@ public final class Gossiper {
         liveness.listenAnew(nowNanos);
     }
 
-    /// Forgets a node that is no longer in the cluster, whatever others say of it: anything for the
-    /// time of quarantine, and this generation of it for ever.
+    /// Removes whichever node is known at an address; see [#remove(Endpoint, UUID, long, long)].
     public List<GossipEffect> remove(Endpoint endpoint, long nowNanos, long wallMicros) {
+        PeerState peer = known.find(endpoint);
+        return remove(endpoint, peer == null ? null : peer.view().hostId(), nowNanos, wallMicros);
+    }
+
+    /// Forgets a node that is no longer in the cluster, whatever others say of it: anything for the
+    /// time of quarantine, and this generation of it for ever. Another node at the same address is not
+    /// affected.
+    ///
+    /// @param removedId null for any node at the address
+    public List<GossipEffect> remove(
+            Endpoint endpoint, @Nullable UUID removedId, long nowNanos, long wallMicros) {
         begin(nowNanos, wallMicros);
         if (endpoint.equals(own.endpoint)) {
             throw new IllegalArgumentException("A node does not remove itself: " + endpoint);
         }
+        String host = removedId == null ? null : removedId.toString();
         PeerState peer = known.find(endpoint);
-        removed.add(endpoint, peer == null ? 0 : peer.generation, nowNanos);
+        if (peer != null && host != null && !host.equals(peer.value(StateKey.HOST_ID))) {
+            peer = null;
+        }
+        removed.add(endpoint, host, peer == null ? 0 : peer.generation, nowNanos);
         if (peer != null) {
             liveness.removed(peer);
             known.remove(endpoint);
+        }
+        return end();
+    }
+
+    /// Forgets the state that a node left at its old address, if that address is down. There is no
+    /// quarantine: the node may move back.
+    public void forget(Endpoint oldAddress, UUID movedId, long nowNanos) {
+        PeerState peer = known.find(oldAddress);
+        if (peer != null && !peer.up && movedId.toString().equals(peer.value(StateKey.HOST_ID))) {
+            removed.addMoved(peer, nowNanos);
+            liveness.removed(peer);
+            known.remove(oldAddress);
+        }
+    }
+
+    /// Starts an exchange with a node that is known to run, without waiting for a tick to choose it.
+    public List<GossipEffect> exchangeWith(Endpoint endpoint, long nowNanos, long wallMicros) {
+        begin(nowNanos, wallMicros);
+        if (phase == Phase.MEMBER) {
+            send(endpoint, reconciliation.syn(cluster, wallMicros));
         }
         return end();
     }
@@ -195,6 +230,12 @@ public final class Gossiper {
 
     public long generation() {
         return own.generation;
+    }
+
+    /// A member of a cluster of this name that has contacted this node while it was starting; null if
+    /// none has. A new node must then not create a cluster.
+    public @Nullable Endpoint establishedPeer() {
+        return establishedPeer;
     }
 
     /// Whether others are told of this node.
@@ -327,6 +368,7 @@ public final class Gossiper {
             case GossipMessage.ShadowAck ack -> onShadowAck(from, ack);
             case GossipMessage.Refused refused -> onRefused(from, refused);
             case GossipMessage.Syn syn when member -> onSyn(from, syn);
+            case GossipMessage.Syn syn -> noteEstablished(from, syn.cluster());
             case GossipMessage.Ack ack when member -> onAck(from, ack);
             case GossipMessage.Ack2 ack2 when member -> ack2.deltas().forEach(this::apply);
             case GossipMessage.Echo echo when member ->
@@ -346,6 +388,12 @@ public final class Gossiper {
             default -> {} // not before the start
         }
         return end();
+    }
+
+    private void noteEstablished(Endpoint from, ClusterIdentity other) {
+        if (other.clusterId() != null && cluster.mismatch(other) == null) {
+            establishedPeer = from;
+        }
     }
 
     private void onSyn(Endpoint from, GossipMessage.Syn syn) {
@@ -376,7 +424,12 @@ public final class Gossiper {
             return;
         }
         if (phase != Phase.MEMBER) {
-            send(from, new GossipMessage.ShadowAck(false, List.of()));
+            noteEstablished(from, syn.cluster());
+            // A new node would take "starting" from a restarting member as leave to create a
+            // cluster.
+            if (cluster.clusterId() == null || syn.cluster().clusterId() != null) {
+                send(from, new GossipMessage.ShadowAck(false, List.of()));
+            }
             return;
         }
         // What may contradict the node that asks goes first.
@@ -458,12 +511,12 @@ public final class Gossiper {
             applyToSelf(delta);
             return;
         }
-        if (removed.bars(endpoint, delta.generation(), nowNanos)) {
-            return;
-        }
         PeerState peer = known.find(endpoint);
         long generation = peer == null ? 0 : peer.generation;
         long version = peer == null ? 0 : peer.version();
+        if (delta.generation() != generation && removed.bars(delta, nowNanos)) {
+            return;
+        }
         if (!rules.newer(delta.generation(), delta.version(), generation, version)) {
             return;
         }

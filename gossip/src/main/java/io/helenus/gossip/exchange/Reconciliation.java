@@ -66,7 +66,7 @@ final class Reconciliation {
             }
             if (at < known.size() && known.get(at).endpoint.equals(digest.endpoint())) {
                 compare(known.get(at++), digest, requests, needs);
-            } else if (!removed.bars(digest.endpoint(), digest.generation(), nowNanos)) {
+            } else if (!removed.bars(digest, nowNanos)) {
                 requests.add(new NodeDigest(digest.endpoint(), 0, 0));
             }
         }

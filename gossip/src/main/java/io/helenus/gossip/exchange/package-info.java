@@ -33,10 +33,12 @@
 /// removed.
 ///
 /// **Removal.** A removed node is unknown at once, whatever others still say of it, until the time
-/// of quarantine is over and it has a new generation.
+/// of quarantine is over and it has a new generation. The quarantine is for its host id: another node
+/// may use the address at once.
 ///
 /// **Starting.** Before it says anything, a node asks its seeds with SHADOW_SYN. A member answers
-/// with what it knows (the asking node's address first); a node that is starting itself says so.
+/// with what it knows (the asking node's address first); a node that is starting itself says so, except that a
+/// restarting member does not respond to a new node until it has started.
 /// See [io.helenus.gossip.exchange.Discovery] on who may create a cluster.
 ///
 /// Whoever drives a [io.helenus.gossip.exchange.Gossiper] calls `onTick` once a second and

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Single stories of two or three nodes, message by message.
 final class GossiperTest {
@@ -282,6 +283,52 @@ final class GossiperTest {
         rounds(20);
         assertThat(a.isUp(C)).isTrue();
         assertThatThrownBy(() -> a.remove(A, now, WALL)).hasMessageContaining("itself");
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {-100, 0, 200})
+    void aNewNodeAtARemovedNodesAddressIsNotQuarantined(long generationOffset) {
+        startThree();
+        running.remove(C);
+        for (Endpoint each : List.of(A, B)) {
+            perform(each, node(each).remove(C, new UUID(0, 3), now, wall(each)));
+        }
+        start(C, 4, GENERATION + generationOffset);
+        rounds(6);
+        assertThat(node(A).isUp(C)).isTrue();
+        assertThat(node(B).isUp(C)).isTrue();
+
+        perform(A, node(A).remove(C, new UUID(0, 3), now, wall(A)));
+        assertThat(node(A).isUp(C)).as("after a late removal of its predecessor").isTrue();
+    }
+
+    @Test
+    void theOldAddressOfAMovedNodeIsForgottenUntilTheNodeIsBack() {
+        startThree();
+        perform(C, node(C).shutdown());
+        deliver();
+        running.remove(C);
+        rounds(3);
+        node(A).forget(C, new UUID(0, 3), now);
+        rounds(5);
+        assertThat(node(A).node(C)).isNull(); // B still gossips it
+        start(C, 3, GENERATION + 1);
+        rounds(6);
+        assertThat(node(A).isUp(C)).isTrue();
+    }
+
+    @Test
+    void aNewSeedDoesNotCreateAClusterWhileAMemberRestarts() {
+        Gossiper wiped = make(A, 1, GENERATION, new ClusterIdentity("Test", "Murmur3", null));
+        Gossiper member = make(B, 2, GENERATION, CLUSTER);
+        for (Gossiper each : List.of(wiped, member)) {
+            each.setSeeds(List.of(A, B));
+            running.put(each.self(), each);
+            perform(each.self(), each.discover(now, WALL));
+        }
+        rounds(4);
+        assertThat(seen).isEmpty();
+        assertThat(wiped.establishedPeer()).isEqualTo(B);
     }
 
     @Test
