@@ -1,5 +1,8 @@
 package io.helenus.engine.node;
 
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -76,8 +79,20 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
 
     @Override
     public void whenAt(long epoch, Runnable then) {
+        after(cluster.reached(epoch, EPOCH_NANOS_MAX), threads, then);
+    }
+
+    /// Runs a task when a stage has ended in any way. A dependent stage would swallow both a rejection by the executor,
+    /// so that requests wait for their timeout, and what the task throws.
+    static void after(CompletionStage<?> stage, Executor executor, Runnable task) {
+        Runnable logged = () -> NodeThreads.runLogged(task);
         var _ =
-                cluster.reached(epoch, EPOCH_NANOS_MAX)
-                        .whenCompleteAsync((_, _) -> then.run(), threads);
+                stage.whenComplete((_, _) -> {
+                    try {
+                        executor.execute(logged);
+                    } catch (RejectedExecutionException _) {
+                        logged.run(); // it is a message handler, which does not block
+                    }
+                });
     }
 }
