@@ -14,6 +14,7 @@ import io.helenus.gossip.ring.ReplicationStrategy;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.TokenRange;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,14 +29,20 @@ import java.util.function.Predicate;
 final class FetchPlan {
     /// Ranges of all tables of a keyspace that come from the same nodes.
     ///
-    /// @param from host ids; empty if all who had the ranges are dead
-    record Part(KeyspaceSchema keyspace, List<TokenRange> ranges, Set<UUID> from) {}
+    /// @param from host ids of the sources; empty if every replica of the ranges is dead
+    /// @param fallback host ids of the replicas to read wherever a source has a corrupt SSTable
+    record Part(
+            KeyspaceSchema keyspace, List<TokenRange> ranges, Set<UUID> from, Set<UUID> fallback) {}
+
+    private record Sources(Set<UUID> from, Set<UUID> fallback) {}
 
     private final Map<KeyspaceSchema, List<RangeMovement>> movements = new LinkedHashMap<>();
+    private final ClusterState state;
     private final boolean isLeaving;
 
     /// @param subject the node that comes or goes
     FetchPlan(ClusterState state, ClusterNode subject) {
+        this.state = state;
         isLeaving = subject.state() != NodeState.JOINING;
         Ring before = state.ring();
         Ring after =
@@ -71,48 +78,81 @@ final class FetchPlan {
         return gaining;
     }
 
-    /// What a node needs. It comes from those who lose it: then as many nodes as before have what was acknowledged.
-    /// Instead of one that leaves and is dead, all others that have the range are asked.
+    /// What a node has to stream, and from where.
     ///
-    /// @throws IllegalStateException if one of them is down that has to be asked
+    /// If a replica hands a range over, that replica is the source: every acknowledged write then has as many copies as
+    /// before. Otherwise (the old replica is dead, or the range had fewer replicas than its replication factor) no single
+    /// replica is known to have every write, so all live replicas are sources, and they must overlap every quorum.
+    ///
+    /// @throws IllegalStateException if a required source is down
     List<Part> of(UUID hostId, Predicate<Endpoint> isUp) {
         List<Part> parts = new ArrayList<>();
         movements.forEach((keyspace, ofKeyspace) -> {
-            Map<Set<UUID>, List<TokenRange>> byNodes = new LinkedHashMap<>();
+            Map<Sources, List<TokenRange>> bySources = new LinkedHashMap<>();
             for (RangeMovement movement : ofKeyspace) {
-                if (movement.gained().contains(hostId)) {
-                    byNodes.computeIfAbsent(from(movement, isUp), _ -> new ArrayList<>())
-                            .add(movement.range());
+                for (Member gaining : movement.gained()) {
+                    if (gaining.hostId().equals(hostId)) {
+                        Sources sources = sources(state.readBy(keyspace), movement, gaining, isUp);
+                        bySources
+                                .computeIfAbsent(sources, _ -> new ArrayList<>())
+                                .add(movement.range());
+                    }
                 }
             }
-            byNodes.forEach((from, ranges) -> parts.add(new Part(keyspace, ranges, from)));
+            bySources.forEach((sources, ranges) ->
+                    parts.add(new Part(keyspace, ranges, sources.from(), sources.fallback())));
         });
         return parts;
     }
 
-    private Set<UUID> from(RangeMovement movement, Predicate<Endpoint> isUp) {
+    private Sources sources(
+            ReplicationParams replication,
+            RangeMovement movement,
+            Member gaining,
+            Predicate<Endpoint> isUp) {
+        List<Member> staying = movement.before().minus(movement.lost()).members();
+        List<Member> live = staying.stream().filter(each -> isUp.test(each.endpoint())).toList();
+        List<Member> others = overlapsQuorums(replication, gaining, staying, live) ? live : staying;
         List<Member> lost = movement.lost().members();
         boolean isLostDead =
                 isLeaving && lost.stream().noneMatch(each -> isUp.test(each.endpoint()));
-        if (lost.isEmpty()) { // one more copy than before: any of the others has it
-            for (Member member : movement.before()) {
-                if (isUp.test(member.endpoint())) {
-                    return Set.of(member.hostId());
-                }
-            }
-        }
-        List<Member> needed =
-                lost.isEmpty() || isLostDead
-                        ? movement.before().minus(movement.lost()).members()
-                        : lost;
-        Set<UUID> from = new LinkedHashSet<>();
-        for (Member member : needed) {
+        List<Member> from = lost.isEmpty() || isLostDead ? others : lost;
+        for (Member member : from) {
             if (!isUp.test(member.endpoint())) {
                 throw new IllegalStateException(
                         "%s is down and has rows that are needed: start it".formatted(member));
             }
-            from.add(member.hostId());
         }
-        return from;
+        Set<UUID> fallback = hostIds(from);
+        fallback.addAll(hostIds(others));
+        return new Sources(hostIds(from), fallback);
+    }
+
+    /// Whether the live replicas include a member of every QUORUM, and of every LOCAL_QUORUM in the data centre of the
+    /// gaining node, as far as such a member is left.
+    private static boolean overlapsQuorums(
+            ReplicationParams replication, Member gaining, List<Member> all, List<Member> live) {
+        String datacenter = gaining.location().dataCenter();
+        int localFactor = replication.factorByDatacenter().getOrDefault(datacenter, 0);
+        return live.size() >= Math.min(all.size(), overlap(replication.totalFactor()))
+                && countIn(live, datacenter)
+                        >= Math.min(countIn(all, datacenter), overlap(localFactor));
+    }
+
+    /// One more than the number of replicas that may lack a write acknowledged by a quorum.
+    private static int overlap(int factor) {
+        return factor - factor / 2;
+    }
+
+    private static long countIn(List<Member> members, String datacenter) {
+        return members.stream()
+                .filter(each -> each.location().dataCenter().equals(datacenter))
+                .count();
+    }
+
+    private static Set<UUID> hostIds(Collection<Member> members) {
+        Set<UUID> hostIds = new LinkedHashSet<>();
+        members.forEach(member -> hostIds.add(member.hostId()));
+        return hostIds;
     }
 }

@@ -67,7 +67,8 @@ final class MovingWorld {
         for (int i = 0; i < CHANGES; i++) {
             List<ClusterNode> nodes = List.copyOf(last().nodes().values());
             ClusterNode some = nodes.get(random.nextInt(nodes.size()));
-            int what = nodes.size() <= factor ? 0 : random.nextInt(3);
+            // With three replicas a quorum is left when there is one node too few.
+            int what = nodes.size() <= Math.min(factor, 2) ? 0 : random.nextInt(3);
             if (what == 0) {
                 join();
             } else {
