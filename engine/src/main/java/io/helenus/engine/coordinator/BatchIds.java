@@ -1,19 +1,32 @@
 package io.helenus.engine.coordinator;
 
+import io.helenus.engine.coordinator.clock.IssuedTimes;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Names batches by when they were begun. Any thread.
-final class BatchIds {
+final class BatchIds implements IssuedTimes {
     private final LongSupplier wallMicros;
-    private final long owner;
+    private volatile long owner;
     private final AtomicLong lastMicros = new AtomicLong();
 
     BatchIds(LongSupplier wallMicros, RandomGenerator random) {
         this.wallMicros = wallMicros;
         owner = random.nextLong() >>> 2 | Long.MIN_VALUE; // the variant of time UUIDs
+    }
+
+    @Override
+    public long latest() {
+        return lastMicros.get();
+    }
+
+    /// Times will repeat, so the owner changes.
+    @Override
+    public synchronized void rewindTo(long micros) {
+        owner = (owner + 1) << 2 >>> 2 | Long.MIN_VALUE;
+        lastMicros.set(micros);
     }
 
     UUID next() {

@@ -1,5 +1,7 @@
 package io.helenus.engine.coordinator;
 
+import io.helenus.engine.coordinator.clock.IssuedTimes;
+import io.helenus.engine.coordinator.clock.ClockGuard;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -7,8 +9,8 @@ import java.util.function.LongSupplier;
 /// What a node's shards of counters are marked with. Clocks are strictly increasing for the whole node: a shard that
 /// begins anew after a deletion is later than the deleted one, which may still be met. They are never less than the
 /// time: so a node that has lost the end of its log, while others have seen what was in it, does not use one again.
-/// Any thread.
-final class CounterClock {
+/// A shard that a wrong clock has left in the future is continued by itself, without advancing the others. Any thread.
+final class CounterClock implements IssuedTimes {
     final long nodeHigh;
     final long nodeLow;
     private final LongSupplier wallMicros;
@@ -23,7 +25,11 @@ final class CounterClock {
 
     /// @param before of the shard that is added to; 0 if there is none
     long next(long before) {
-        long now = Math.max(wallMicros.getAsLong(), before + 1);
+        long wall = wallMicros.getAsLong();
+        if (before > Math.max(wall, latest.get()) + ClockGuard.FUTURE_MICROS) {
+            return before + 1;
+        }
+        long now = Math.max(wall, before + 1);
         while (true) {
             long last = latest.get();
             long proposed = Math.max(now, last + 1);
@@ -33,8 +39,14 @@ final class CounterClock {
         }
     }
 
-    long latest() {
+    @Override
+    public long latest() {
         return latest.get();
+    }
+
+    @Override
+    public void rewindTo(long micros) {
+        latest.set(micros);
     }
 
     /// Has all that come be later than this one.

@@ -32,6 +32,10 @@ public enum Verb {
     TRACED(10, false, Duration.ofSeconds(10)),
     /// What [#READ] would answer, in short.
     READ_DIGEST(12, false, Duration.ofSeconds(10)),
+    /// Since version 3: fsync everything acknowledged so far; see `DurabilityBarrier` in the coordinator.
+    SYNC(21, false, Duration.ofMinutes(1)),
+    /// Since version 3: read the system clock; see [io.helenus.engine.coordinator.clock].
+    CLOCK(22, true, Duration.ofSeconds(5)),
     /// A request of [io.helenus.engine.rebalance].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));
 

@@ -49,8 +49,9 @@ public final class IssuedTimestamps implements Closeable {
         return saved;
     }
 
+    /// @param timestamp earlier than the saved one if the node has rewound its timestamps
     public synchronized void save(long timestamp) throws IOException {
-        if (timestamp > saved) {
+        if (timestamp != saved) {
             ByteBuffer bytes = ByteBuffer.allocate(BYTES);
             bytes.putLong(timestamp).putInt(crc(timestamp)).flip();
             file.write(bytes, 0);

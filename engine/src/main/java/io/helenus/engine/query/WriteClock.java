@@ -1,11 +1,12 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.coordinator.clock.IssuedTimes;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /// Timestamps for writes that bring none of their own: microseconds since 1970, strictly increasing. Any
 /// thread.
-final class WriteClock {
+final class WriteClock implements IssuedTimes {
     private final LongSupplier wallMicros;
     private final AtomicLong newest = new AtomicLong();
 
@@ -13,9 +14,14 @@ final class WriteClock {
         this.wallMicros = wallMicros;
     }
 
-    /// The latest that a write got.
-    long latest() {
+    @Override
+    public long latest() {
         return newest.get();
+    }
+
+    @Override
+    public void rewindTo(long micros) {
+        newest.set(micros);
     }
 
     /// Has all that come be later than this one.

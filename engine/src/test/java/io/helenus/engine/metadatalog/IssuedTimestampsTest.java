@@ -14,8 +14,8 @@ class IssuedTimestampsTest {
         MemoryMetadataFiles files = new MemoryMetadataFiles();
         try (IssuedTimestamps timestamps = IssuedTimestamps.open(files)) {
             assertThat(timestamps.latest()).isEqualTo(Long.MIN_VALUE);
-            timestamps.save(LATEST);
-            timestamps.save(LATEST - 1); // an earlier one changes nothing
+            timestamps.save(LATEST + 1);
+            timestamps.save(LATEST); // rewound after a wrong clock
         }
         byte[] golden =
                 GoldenFile.requireSame("timestamps-v1.bin", files.content(IssuedTimestamps.NAME));

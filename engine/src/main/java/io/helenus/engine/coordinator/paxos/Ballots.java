@@ -1,22 +1,43 @@
 package io.helenus.engine.coordinator.paxos;
 
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/// Makes the ballots of one node: as late as its clock says, and later than all that it has made or met. Any thread.
+/// Generates the ballots of one node: unique, and no earlier than its clock. Any thread.
+///
+/// Ballots near the present increase across all partitions, which saves a rejected round when clocks differ a little. A
+/// ballot in the future is followed only within its own partition, because ballots become write timestamps.
 public final class Ballots {
-    private final LongSupplier wallMicros;
-    private final long owner;
-    private final AtomicLong last = new AtomicLong();
+    /// A ballot further ahead of the clock than this is in the future.
+    public static final long LEAD_MICROS_MAX = 1_000_000;
 
-    /// @param random which no other node has, and this one had in no earlier life
+    private final LongSupplier wallMicros;
+    private long owners; // the latest one used; guarded by this, as the rest
+    private long owner; // of the increasing sequence
+    private long last;
+
+    /// @param random a number that no other node uses, and that this one did not use before a restart
     public Ballots(LongSupplier wallMicros, long random) {
         this.wallMicros = wallMicros;
-        owner = random >>> 2 | Long.MIN_VALUE; // the variant
+        owners = random >>> 2;
+        owner = withVariant(owners);
     }
 
-    Ballot after(Ballot seen) {
-        long least = Math.max(wallMicros.getAsLong(), seen.micros() + 1);
-        return new Ballot(last.updateAndGet(before -> Math.max(before + 1, least)), owner);
+    private static long withVariant(long number) {
+        return number & -1L >>> 2 | Long.MIN_VALUE;
+    }
+
+    /// Outside the increasing sequence a time may repeat, so such a ballot gets a new owner.
+    synchronized Ballot after(Ballot seen) {
+        long now = wallMicros.getAsLong();
+        long least = Math.max(now, seen.micros() + 1);
+        if (least - now > LEAD_MICROS_MAX) {
+            return new Ballot(least, withVariant(++owners));
+        }
+        if (last - now > 2 * LEAD_MICROS_MAX) { // the clock was set back
+            last = 0;
+            owner = withVariant(++owners);
+        }
+        last = Math.max(last + 1, least);
+        return new Ballot(last, owner);
     }
 }

@@ -1,27 +1,44 @@
 package io.helenus.engine.query.term;
 
+import io.helenus.engine.coordinator.clock.IssuedTimes;
 import io.helenus.engine.types.TimeUuid;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// Makes version 1 and version 4 UUIDs. Time UUIDs are unique and ascending within the node: their
-/// clock never stands still or goes back. Thread safe; the generator given must be, too.
+/// clock never stands still, and goes back only after it was found to be wrong. Thread safe; the generator given must be, too.
 ///
 /// Source: RFC 9562, sections 5.1 and 5.4.
-public final class TimeUuids {
+public final class TimeUuids implements IssuedTimes {
     private final LongSupplier wallMicros;
     private final RandomGenerator random;
     private final AtomicLong lastSteps = new AtomicLong();
-    private final long clockSequenceAndNode;
+    private volatile long clockSequenceAndNode;
 
     /// @param wallMicros microseconds since 1970
     public TimeUuids(LongSupplier wallMicros, RandomGenerator random) {
         this.wallMicros = wallMicros;
         this.random = random;
-        // Variant bits, a random clock sequence, and a random node with the multicast bit, as for a
-        // machine without an address of its own.
-        clockSequenceAndNode = (random.nextLong() & 0x3FFFFFFFFFFFFFFFL) | 0x8000010000000000L;
+        clockSequenceAndNode = newClockSequenceAndNode(random);
+    }
+
+    /// Variant bits, a random clock sequence, and a random node with the multicast bit, as for a
+    /// machine without an address of its own.
+    private static long newClockSequenceAndNode(RandomGenerator random) {
+        return (random.nextLong() & 0x3FFFFFFFFFFFFFFFL) | 0x8000010000000000L;
+    }
+
+    @Override
+    public long latest() {
+        return lastSteps.get() / TimeUuid.STEPS;
+    }
+
+    /// Times will repeat, so the clock sequence changes.
+    @Override
+    public void rewindTo(long micros) {
+        clockSequenceAndNode = newClockSequenceAndNode(random);
+        lastSteps.set(micros * TimeUuid.STEPS);
     }
 
     /// The most significant half of a new version 1 UUID; later calls give later times.
