@@ -289,7 +289,7 @@ final class Batchlog {
 
     /// Has every replica have a batch, or a hint of it, before that is forgotten.
     private void write(UUID id, List<BatchRow.Part> parts) {
-        ByteWriter payload = WritePayload.begin(false);
+        ByteWriter payload = WritePayload.begin(isLeaving);
         for (BatchRow.Part part : parts) {
             ByteWriter mutation = part.mutation();
             WritePayload.add(payload, part.table(), mutation.array(), 0, mutation.length());

@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator;
 
+import io.helenus.engine.coordinator.clock.ClockProbe;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -272,6 +273,24 @@ public final class ClusterReplicas {
             keepers.removeIf(node -> !node.isInLocalDatacenter());
         }
         return keepers;
+    }
+
+    /// The nodes with which this one compares its clock.
+    ClockProbe.Peers peers() {
+        return new ClockProbe.Peers() {
+            @Override
+            public boolean exist() {
+                return !others().isEmpty();
+            }
+
+            @Override
+            public List<Endpoint> live() {
+                return others().stream()
+                        .filter(ReplicaNode::isUp)
+                        .map(ReplicaNode::endpoint)
+                        .toList();
+            }
+        };
     }
 
     /// All nodes but this one.

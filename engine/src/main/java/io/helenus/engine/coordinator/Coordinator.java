@@ -1,6 +1,8 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.commitlog.CommitLogException;
+import io.helenus.engine.coordinator.clock.ClockGuard;
+import io.helenus.engine.coordinator.clock.ClockProbe;
 import io.helenus.engine.coordinator.paxos.Ballots;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.hints.Hints;
@@ -46,6 +48,7 @@ public final class Coordinator {
     private final Batchlog batchlog;
     private final CoordinatorEnvironment environment;
     private final ReplicaServer server;
+    private final DurabilityBarrier barrier;
     private volatile boolean isLeaving;
 
     /// @param environment what it works with beside storage
@@ -55,6 +58,8 @@ public final class Coordinator {
         queues = new PartitionQueues(environment.queued());
         failures = new FailureAnswers(environment.self());
         counterClock = new CounterClock(environment.hostId(), environment.wallMicros());
+        environment.clock().track(counterClock);
+        barrier = new DurabilityBarrier(storage, environment);
         counters = new CounterWrites(this, queues, counterClock, environment.queued());
         replicas = environment.replicas();
         RangeServer ranges = new RangeServer(storage, environment.readers());
@@ -89,6 +94,7 @@ public final class Coordinator {
                         environment.nanoTime(),
                         environment.queued());
         BatchIds batchIds = new BatchIds(wallMicros, random);
+        environment.clock().track(batchIds);
         followed.passTo(
                 new FollowingReplicas(storage, calls, batchlog, environment.tables(), batchIds),
                 batchlog,
@@ -99,7 +105,11 @@ public final class Coordinator {
         spreadCounters = new SpreadCounters(calls, counters, spreadWrites, environment.tables());
         PaxosServer ballots =
                 new PaxosServer(
-                        storage, ranges, environment.queued(), environment.readers(), wallMicros);
+                        storage,
+                        ranges,
+                        environment.queued(),
+                        environment.readers(),
+                        environment.clock());
         paxos =
                 new PaxosRequests(
                         calls,
@@ -127,6 +137,8 @@ public final class Coordinator {
     public void connect(Messenger messenger) {
         server.register(messenger);
         calls.connect(messenger);
+        barrier.connect(messenger);
+        ClockProbe.start(environment.clock(), replicas.peers(), messenger, environment.timer());
     }
 
     /// Writes logged batches that their coordinators have left. To be called every second or so; does not wait.
@@ -139,7 +151,13 @@ public final class Coordinator {
     /// @return complete when nothing is left
     public CompletionStage<Void> handOver(Hints hints) {
         isLeaving = true;
-        return new Handover(batchlog, hints, calls, environment.timer(), environment.nanoTime())
+        return new Handover(
+                        batchlog,
+                        hints,
+                        calls,
+                        barrier,
+                        environment.timer(),
+                        environment.nanoTime())
                 .begin();
     }
 
@@ -159,6 +177,9 @@ public final class Coordinator {
         if (left == null) {
             answer.taken();
             return;
+        }
+        if (isLeaving) { // this node's copy is about to be gone
+            left = WritePayload.withFsync(left);
         }
         ReplicaNode node = replicas.node(host);
         if (node == null || !late.isPlaceOf(node, left)) {
@@ -239,6 +260,11 @@ public final class Coordinator {
         return store == null ? Long.MAX_VALUE : store.truncatedAtMicros();
     }
 
+    /// The wall clock, which also decides whether this node may coordinate requests.
+    public ClockGuard clock() {
+        return environment.clock();
+    }
+
     /// Where the rows of keyspaces are.
     public ClusterReplicas replicas() {
         return replicas;
@@ -246,7 +272,7 @@ public final class Coordinator {
 
     /// Gives nodes what they lack.
     public ReplicaSync sync() {
-        return new ReplicaSync(calls, replicas);
+        return new ReplicaSync(calls, replicas, storage, barrier);
     }
 
     /// For one thread.

@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator;
 
+import io.helenus.engine.coordinator.clock.ClockGuard;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.gossip.Location;
 import java.net.InetSocketAddress;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param self where other nodes reach this one: clients whose requests fail are told
 /// @param hostId of this node
-/// @param wallMicros microseconds since 1970
+/// @param clock the wall clock
 /// @param nanoTime monotonic
 /// @param timer wakes requests that wait for others only so long
 /// @param random for any thread
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public record CoordinatorEnvironment(
         InetSocketAddress self,
         UUID hostId,
-        LongSupplier wallMicros,
+        ClockGuard clock,
         LongSupplier nanoTime,
         Timer timer,
         RandomGenerator random,
@@ -39,6 +40,11 @@ public record CoordinatorEnvironment(
         RequestTimeouts timeouts,
         Executor queued,
         Executor readers) {
+    /// Microseconds since 1970.
+    public LongSupplier wallMicros() {
+        return clock::micros;
+    }
+
     /// Of a node that has no others.
     ///
     /// @param random for any thread
@@ -52,7 +58,7 @@ public record CoordinatorEnvironment(
         return new CoordinatorEnvironment(
                 self,
                 hostId,
-                wallMicros,
+                ClockGuard.trusting(wallMicros),
                 () -> 1_000 * wallMicros.getAsLong(),
                 (_, action) -> executor.execute(action), // nobody waits
                 random,

@@ -1,7 +1,7 @@
 package io.helenus.engine.coordinator;
 
-import io.helenus.engine.coordinator.clock.IssuedTimes;
 import io.helenus.engine.coordinator.clock.ClockGuard;
+import io.helenus.engine.coordinator.clock.IssuedTimes;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;

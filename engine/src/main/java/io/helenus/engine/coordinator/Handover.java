@@ -10,15 +10,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Gives others what this node keeps for them, before it leaves its cluster: logged batches are written, and hints
-/// delivered, or kept on by another node.
+/// delivered, or kept on by another node. At the end the other nodes fsync what they have received.
 final class Handover {
     private static final Logger LOG = LoggerFactory.getLogger(Handover.class);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final long COMPLAIN_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final Batchlog batchlog;
     private final Hints hints;
     private final ReplicaCalls calls;
+    private final DurabilityBarrier barrier;
     private final Timer timer;
     private final LongSupplier nanoTime;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
@@ -29,11 +31,13 @@ final class Handover {
             Batchlog batchlog,
             Hints hints,
             ReplicaCalls calls,
+            DurabilityBarrier barrier,
             Timer timer,
             LongSupplier nanoTime) {
         this.batchlog = batchlog;
         this.hints = hints;
         this.calls = calls;
+        this.barrier = barrier;
         this.timer = timer;
         this.nanoTime = nanoTime;
     }
@@ -60,7 +64,7 @@ final class Handover {
         // Of a write that was answered some replicas may not have said yet whether they have it.
         boolean areWritesOver = !calls.areWaiting() || now - writesEndNanos >= 0;
         if (areWritesOver && batchlog.isEmpty() && hints.isEmpty()) {
-            boolean _ = end.complete(null);
+            makeDurable();
             return;
         }
         if (now - complainNanos >= 0) {
@@ -71,5 +75,28 @@ final class Handover {
         }
         batchlog.look();
         timer.after(LOOK_NANOS, this::look);
+    }
+
+    private void makeDurable() {
+        var _ =
+                barrier.syncCluster()
+                        .whenComplete((failures, unexpected) -> {
+                            if (unexpected != null) {
+                                boolean _ = end.completeExceptionally(unexpected);
+                            } else if (failures.isEmpty()) {
+                                boolean _ = end.complete(null);
+                            } else {
+                                retry(failures.getFirst());
+                            }
+                        });
+    }
+
+    private void retry(ReplicaSyncException failure) {
+        if (calls.mayLog("handover")) {
+            LOG.warn(
+                    "Decommission waits until its hints and batchlog entries are durable on other nodes. {}; retrying",
+                    failure.getMessage());
+        }
+        timer.after(RETRY_NANOS, this::makeDurable);
     }
 }

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 final class PaxosRows {
     private static final TableSchema TABLE = SystemSchema.paxos();
     private static final int PROMISED = id("in_progress_ballot");
-    private static final int COMMITTED = id("most_recent_commit_at");
+    static final int COMMITTED = id("most_recent_commit_at");
     private static final int PROPOSAL = id("proposal");
     private static final int PROPOSED = id("proposal_ballot");
     private static final int MICROS = 1_000_000;
@@ -52,6 +52,7 @@ final class PaxosRows {
     private final ByteWriter cell = new ByteWriter(256);
     private final RowWriter writer = new RowWriter();
     private final MutationWriter mutation = new MutationWriter();
+    private long promisedTimestamp; // of the cell that was read last
 
     private static int id(String name) {
         ColumnSchema column = TABLE.column(name);
@@ -75,7 +76,8 @@ final class PaxosRows {
         return partition.toArray();
     }
 
-    private ByteWriter position(UUID table) {
+    /// Where the row of a table is within a partition. Valid until the next call.
+    ByteWriter position(UUID table) {
         cell.clear();
         cell.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
         position.clear();
@@ -104,8 +106,10 @@ final class PaxosRows {
     }
 
     /// The latest ballot that was promised without being forced, or a later one; none if there was no such.
-    Ballot limit(TableStore paxos, ReadContext context, ReadMode mode) {
-        return read(paxos, context, TABLE.id(), OWN_PARTITION, mode, 0).promised();
+    PromiseLimit.Stored limit(TableStore paxos, ReadContext context, ReadMode mode) {
+        promisedTimestamp = 0;
+        Ballot ballot = read(paxos, context, TABLE.id(), OWN_PARTITION, mode, 0).promised();
+        return new PromiseLimit.Stored(ballot, promisedTimestamp);
     }
 
     private PaxosState state(long nowSeconds) {
@@ -123,6 +127,7 @@ final class PaxosRows {
             int from = each.valueOffset();
             if (id == PROMISED) {
                 promised = Ballot.read(row.array(), from);
+                promisedTimestamp = each.timestamp();
             } else if (id == COMMITTED) {
                 committed = Ballot.read(row.array(), from);
             } else if (id == PROPOSED) {
@@ -171,10 +176,10 @@ final class PaxosRows {
     }
 
     /// A mutation that notes up to which ballot promises are not forced.
-    ByteWriter limit(Ballot ballot) {
-        begin(ballot);
-        ballot.write(cell.clear());
-        writer.cell(PROMISED, ballot.micros(), cell.array(), 0, cell.length());
+    ByteWriter limit(PromiseLimit.Stored limit) {
+        var _ = writer.beginRow(value.clear(), limit.timestamp());
+        limit.ballot().write(cell.clear());
+        writer.cell(PROMISED, limit.timestamp(), cell.array(), 0, cell.length());
         return end(TABLE.id(), OWN_PARTITION);
     }
 

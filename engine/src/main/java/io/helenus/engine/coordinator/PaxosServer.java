@@ -2,6 +2,7 @@ package io.helenus.engine.coordinator;
 
 import io.helenus.engine.coordinator.PartitionQueues.Turn;
 import io.helenus.engine.coordinator.answer.ReplicaFormatException;
+import io.helenus.engine.coordinator.clock.ClockGuard;
 import io.helenus.engine.coordinator.paxos.Ballot;
 import io.helenus.engine.coordinator.paxos.PaxosQuestion;
 import io.helenus.engine.coordinator.paxos.PaxosRules;
@@ -23,7 +24,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// This node's voice in decisions on changes of partitions. What it accepts is forced before it says so, and what it
@@ -46,9 +46,9 @@ final class PaxosServer {
     private final StorageEngine storage;
     private final RangeServer ranges;
     private final Executor readers;
-    private final LongSupplier wallMicros;
+    private final ClockGuard clock;
     private final PartitionQueues turns;
-    private final PromiseLimit limit = new PromiseLimit();
+    private final PromiseLimit limit;
     private final Queue<Desk> idle = new ConcurrentLinkedQueue<>();
 
     /// @param ranges reads the rows that are wanted with a promise
@@ -59,11 +59,12 @@ final class PaxosServer {
             RangeServer ranges,
             Executor queued,
             Executor readers,
-            LongSupplier wallMicros) {
+            ClockGuard clock) {
         this.storage = storage;
         this.ranges = ranges;
         this.readers = readers;
-        this.wallMicros = wallMicros;
+        this.clock = clock;
+        limit = new PromiseLimit(clock);
         turns = new PartitionQueues(queued);
     }
 
@@ -93,7 +94,7 @@ final class PaxosServer {
         private final byte[] partition;
         private Turn turn; // set before it is used
         private Promise answer = new Promise(false, PaxosState.BLANK);
-        private @Nullable Ballot nextLimit; // forced with the promise
+        private PromiseLimit.@Nullable Stored nextLimit; // forced with the promise
 
         @SuppressWarnings("NullAway.Init") // the turn comes
         Asked(PaxosQuestion question, TableStore table, RangeServer.Asker asker) {
@@ -159,10 +160,10 @@ final class PaxosServer {
         }
 
         private PaxosState state(Desk desk, ReadMode mode) {
-            Ballot forgotten = limit.before();
-            if (forgotten == null) {
-                forgotten = limit.found(desk.rows.limit(table, desk.context, mode));
+            if (!limit.isRecovered()) {
+                limit.recover(desk.rows.limit(table, desk.context, mode));
             }
+            Ballot forgotten = limit.forgotten(question.ballot());
             PaxosState known =
                     desk.rows.read(
                             table,
@@ -170,7 +171,7 @@ final class PaxosServer {
                             question.table(),
                             partition,
                             mode,
-                            wallMicros.getAsLong() / MICROS);
+                            clock.micros() / MICROS);
             return forgotten.isAfter(known.promised()) ? known.promise(forgotten) : known;
         }
 
@@ -206,12 +207,15 @@ final class PaxosServer {
 
         private void write(byte[] mutation, int length) {
             WriteOutcome outcome;
-            if (question.proposal() != null) {
-                outcome = storage.writeForced(table, mutation, 0, length, this);
-            } else if (limit.covers(question.ballot())) {
+            boolean isPromise = question.proposal() == null;
+            boolean isCovered = isPromise && limit.covers(question.ballot());
+            PromiseLimit.Stored next =
+                    isPromise && !isCovered ? limit.raisedFor(question.ballot()) : null;
+            if (isCovered) {
                 outcome = storage.write(table, mutation, 0, length, this);
+            } else if (next == null) {
+                outcome = storage.writeForced(table, mutation, 0, length, this);
             } else {
-                Ballot next = PromiseLimit.after(question.ballot());
                 nextLimit = next;
                 WriteBatch both = new WriteBatch().add(table, mutation, 0, length);
                 outcome = storage.writeForced(both.add(table, new PaxosRows().limit(next)), this);
@@ -223,9 +227,9 @@ final class PaxosServer {
 
         @Override
         public void applied() {
-            Ballot covered = nextLimit;
+            PromiseLimit.Stored covered = nextLimit;
             if (covered != null) {
-                limit.isForced(covered);
+                limit.synced(covered);
             }
             turn.end();
             byte[] wanted = question.rows();

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Tells replicas what they lacked, in steps: most often in one, but a partition that is too much for one record of a
@@ -29,13 +30,25 @@ final class RepairRound {
 
     private final ReplicaCalls calls;
     private final List<Step> steps = new ArrayList<>();
+    private final Predicate<ReplicaNode> needsFsync;
     private final Waiting waiting;
     private int begun; // steps
     private int open; // guarded by this, as the rest
     private final Map<ReplicaNode, Failure> failures = new LinkedHashMap<>();
 
     RepairRound(ReplicaCalls calls, UUID table, List<RowRepair.Missing> missing, Waiting waiting) {
+        this(calls, table, missing, _ -> false, waiting);
+    }
+
+    /// @param needsFsync whether a replica has to fsync before it acknowledges
+    RepairRound(
+            ReplicaCalls calls,
+            UUID table,
+            List<RowRepair.Missing> missing,
+            Predicate<ReplicaNode> needsFsync,
+            Waiting waiting) {
         this.calls = calls;
+        this.needsFsync = needsFsync;
         this.waiting = waiting;
         for (RowRepair.Missing each : missing) {
             List<ByteWriter> parts = MutationParts.of(each.mutation(), calls.repairBytesMax());
@@ -99,7 +112,7 @@ final class RepairRound {
             int bytesMax = Math.min(MESSAGE_BYTES, calls.repairBytesMax());
             ByteWriter payload = last.get(replica);
             if (payload == null || payload.length() + mutation.length() > bytesMax) {
-                payload = WritePayload.begin(false);
+                payload = WritePayload.begin(needsFsync.test(replica));
                 last.put(replica, payload);
                 messages.add(new Told(replica, payload));
             }
@@ -146,7 +159,11 @@ final class RepairRound {
 
         @Override
         public void failed(Throwable failure) {
-            ended(new Failure(replica, true, String.valueOf(failure.getMessage())));
+            ended(
+                    new Failure(
+                            replica,
+                            !RequestDroppedException.isCauseOf(failure),
+                            String.valueOf(failure.getMessage())));
         }
     }
 }

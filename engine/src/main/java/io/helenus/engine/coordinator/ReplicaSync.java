@@ -1,281 +1,231 @@
 package io.helenus.engine.coordinator;
 
-import io.helenus.engine.coordinator.answer.Answer;
-import io.helenus.engine.coordinator.answer.AnswerDigest;
-import io.helenus.engine.coordinator.answer.ReplicaFormatException;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.RequestFailure;
-import io.helenus.engine.messaging.ResponseHandler;
-import io.helenus.gossip.Endpoint;
+import io.helenus.engine.coordinator.ReplicaSyncException.Reason;
+import io.helenus.engine.storage.StorageEngine;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Gives nodes what they lack of ranges of a table, as some nodes together know them: with deletions and the
-/// timestamps of the writes, so that it may be done again, and beside writes. Goes through the ranges in their order, a
-/// page at a time. As long as nodes have the same, only digests are sent. Waits, so it is for virtual threads.
+/// Copies the rows of token ranges to the nodes that lack them, for streaming and repair. Deletions and timestamps are
+/// preserved, so it is idempotent and may run alongside writes. It compares one page at a time, by digest as long as the
+/// nodes agree. Blocks, so it is for virtual threads.
 public final class ReplicaSync {
-    /// Hears of each page. It may wait to spare the nodes, and end all by throwing.
+    /// Called after each page. It may block to throttle the transfer, or throw to abort it.
     @FunctionalInterface
     public interface Pace {
-        /// @param bytes that nodes have answered
+        /// @param bytes that nodes have returned
         /// @param mutations of one partition each that a node lacked
         void passed(long bytes, int mutations);
     }
 
-    private static final int RANGES_MAX = 64;
+    /// The nodes that take part, by host id.
+    ///
+    /// @param sources whose rows are copied
+    /// @param targets that receive what they lack; their own rows are copied to the other targets, too
+    /// @param fallback replicas that own the ranges, read wherever a node has a corrupt SSTable; if this is empty,
+    ///     corruption fails the sync
+    public record Nodes(Set<UUID> sources, Set<UUID> targets, Set<UUID> fallback) {}
+
+    /// Reduces what a target receives.
+    @FunctionalInterface
+    interface Filter {
+        /// @return null if nothing is left of the mutation
+        @Nullable ByteWriter apply(ReplicaNode target, ByteWriter mutation);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaSync.class);
     private static final int ROWS_MAX = 1 << 16;
     private static final int BYTES_MAX = 1 << 20;
 
     private final ReplicaCalls calls;
     private final ClusterReplicas replicas;
+    private final StorageEngine storage;
+    private final DurabilityBarrier barrier;
 
-    ReplicaSync(ReplicaCalls calls, ClusterReplicas replicas) {
+    ReplicaSync(
+            ReplicaCalls calls,
+            ClusterReplicas replicas,
+            StorageEngine storage,
+            DurabilityBarrier barrier) {
         this.calls = calls;
         this.replicas = replicas;
+        this.storage = storage;
+        this.barrier = barrier;
     }
 
-    /// @param known host ids of nodes whose rows count
-    /// @param lacking of nodes that are given what they lack; their own rows count, too
-    /// @throws ReplicaSyncException if one of them does not do its part; what was done before stays
-    public void run(
-            UUID table,
+    /// Starts a transfer whose result is to survive a power loss.
+    ///
+    /// @param targets host ids of all nodes that may receive rows
+    public SyncSession begin(Collection<UUID> targets) throws ReplicaSyncException {
+        return new SyncSession(barrier, live(targets));
+    }
+
+    /// Copies the rows of a table. They are durable only after [SyncSession#makeDurable].
+    ///
+    /// @throws ReplicaSyncException if a node fails; rows that were copied before stay
+    public void copyRows(UUID table, List<TokenRange> ranges, Nodes nodes, Pace pace)
+            throws ReplicaSyncException {
+        copy(table, ranges, nodes, (_, mutation) -> mutation, pace);
+    }
+
+    /// Copies the Paxos state of a keyspace. Call this before [#copyRows], so that the rows include every commit that
+    /// the copied state refers to.
+    ///
+    /// @param tables ids of the keyspace's tables
+    /// @param pending the targets that do not serve reads of these ranges yet
+    public void copyPaxosState(
+            Collection<UUID> tables,
             List<TokenRange> ranges,
-            Collection<UUID> known,
-            Collection<UUID> lacking,
+            Nodes nodes,
+            Set<UUID> pending,
             Pace pace)
             throws ReplicaSyncException {
-        List<ReplicaNode> told = nodes(lacking);
-        List<ReplicaNode> asked = new ArrayList<>(told);
-        for (ReplicaNode node : nodes(known)) {
-            if (!told.contains(node)) {
-                asked.add(node);
-            }
-        }
-        List<KeyRange> left = new ArrayList<>();
-        for (TokenRange range : ranges) {
-            range.unwrapped().forEach(part -> left.add(keys(part)));
-        }
+        copy(PaxosRows.table(), ranges, nodes, new PaxosStateFilter(tables, pending), pace);
+    }
+
+    private void copy(UUID table, List<TokenRange> ranges, Nodes nodes, Filter filter, Pace pace)
+            throws ReplicaSyncException {
+        List<ReplicaNode> targets = live(nodes.targets());
+        Set<ReplicaNode> usual = new LinkedHashSet<>(targets);
+        usual.addAll(live(nodes.sources()));
+        SyncRanges left = new SyncRanges(ranges);
         int bytesMax = Math.min(BYTES_MAX, calls.repairBytesMax());
-        boolean areAlike = asked.size() > 1; // what was looked at last
+        Map<ReplicaNode, String> corrupt = new LinkedHashMap<>(); // in the next page
+        boolean isDigest = usual.size() > 1;
         while (!left.isEmpty()) {
-            List<KeyRange> now = left.subList(0, Math.min(RANGES_MAX, left.size()));
             RangeQuestion question =
-                    new RangeQuestion(table, ROWS_MAX, bytesMax, GracePeriod.ENDLESS, now);
-            Page page = new Page(question, asked, areAlike);
-            ReadRound.Result result = page.await();
-            List<RowRepair.Missing> missing = List.of();
-            if (!areAlike) {
-                missing =
-                        new RowRepair()
-                                .compare(result).stream()
-                                        .filter(each -> told.contains(each.replica()))
-                                        .toList();
-                tell(table, missing);
+                    new RangeQuestion(
+                            table, ROWS_MAX, bytesMax, GracePeriod.ENDLESS, left.nextPage());
+            SyncPage page =
+                    new SyncPage(
+                            calls, storage, question, readable(usual, nodes, corrupt), isDigest);
+            SyncPage.Failure failure = page.read();
+            if (failure != null) {
+                if (!failure.isCorruption() || nodes.fallback().isEmpty()) {
+                    throw failure.toException();
+                }
+                // The node may hold the only copy of a write, so as little as possible is skipped.
+                if (!left.narrow()) {
+                    corrupt.put(failure.node(), failure.text());
+                    isDigest = false;
+                }
+                continue;
             }
-            boolean isPassed = !areAlike || page.isSame();
-            areAlike = page.isSame();
-            if (isPassed) {
-                List<KeyRange> rest = rest(result);
-                now.clear();
-                left.addAll(0, rest);
+            targets.stream().filter(corrupt::containsKey).forEach(page::assumeEmpty);
+            int written = isDigest ? 0 : write(table, missing(page.result(), targets, filter));
+            if (!isDigest || page.isSame()) {
+                left.advance(page.result());
+                if (corrupt.isEmpty()) {
+                    left.widen();
+                }
+                corrupt.forEach((node, text) -> logSkipped(table, node, text));
+                corrupt.clear();
             }
-            pace.passed(page.bytes(), missing.size());
+            isDigest = page.isSame();
+            pace.passed(page.bytes(), written);
         }
     }
 
-    private List<ReplicaNode> nodes(Collection<UUID> hostIds) throws ReplicaSyncException {
+    /// The nodes from which the next page is read.
+    private List<ReplicaNode> readable(
+            Set<ReplicaNode> usual, Nodes nodes, Map<ReplicaNode, String> corrupt)
+            throws ReplicaSyncException {
+        Set<ReplicaNode> readable = new LinkedHashSet<>(usual);
+        Set<UUID> sound = new LinkedHashSet<>(nodes.fallback());
+        corrupt.keySet().forEach(node -> sound.remove(node.member().hostId()));
+        if (sound.size() < nodes.fallback().size()) {
+            if (sound.isEmpty()) {
+                throw noSoundReplica(corrupt);
+            }
+            readable.addAll(live(sound));
+        }
+        readable.removeAll(corrupt.keySet());
+        return List.copyOf(readable);
+    }
+
+    private static ReplicaSyncException noSoundReplica(Map<ReplicaNode, String> corrupt) {
+        return new ReplicaSyncException(
+                Reason.NO_SOUND_REPLICA,
+                "No replica has a sound copy of some rows: %s. Restore the SSTable from a backup, or scrub or discard it on that node"
+                        .formatted(
+                                corrupt.entrySet().stream()
+                                        .map(each ->
+                                                each.getKey().endpoint() + " " + each.getValue())
+                                        .collect(Collectors.joining("; "))));
+    }
+
+    private void logSkipped(UUID table, ReplicaNode node, String text) {
+        if (calls.mayLog("corrupt " + node + " " + table)) {
+            LOG.warn(
+                    "{} has a corrupt SSTable ({}); the affected rows are streamed from the other replicas. Scrub or discard the file there, then run repair",
+                    node,
+                    text);
+        }
+    }
+
+    private List<ReplicaNode> live(Collection<UUID> hostIds) throws ReplicaSyncException {
         List<ReplicaNode> nodes = new ArrayList<>();
         for (UUID hostId : hostIds) {
             ReplicaNode node = replicas.node(hostId);
             if (node == null) {
-                throw new ReplicaSyncException("The cluster has no node " + hostId);
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE, "The cluster has no node " + hostId);
             }
             if (!node.isUp()) {
-                throw new ReplicaSyncException("%s is down".formatted(node));
+                throw new ReplicaSyncException(Reason.UNREACHABLE, "%s is down".formatted(node));
             }
             nodes.add(node);
         }
         return nodes;
     }
 
-    private static KeyRange keys(TokenRange range) {
-        byte[] end =
-                range.right() == Long.MAX_VALUE
-                        ? ReadCommand.RING_END
-                        : SpreadRows.tokenAfter(range.right());
-        return new KeyRange(SpreadRows.tokenAfter(range.left()), end, false);
-    }
-
-    /// What not all have answered.
-    private static List<KeyRange> rest(ReadRound.Result result) {
-        List<KeyRange> ranges = result.question().ranges();
-        List<KeyRange> rest = new ArrayList<>();
-        for (int i = 0; i < ranges.size(); i++) {
-            KeyRange range = ranges.get(i);
-            KeyRange left = null;
-            for (Answer answer : result.answers()) {
-                KeyRange each = i < answer.sections() ? rest(range, answer, i) : range;
-                if (each != null
-                        && (left == null || Arrays.compareUnsigned(each.start, left.start) < 0)) {
-                    left = each;
-                }
-            }
-            if (left != null && !left.isEmpty()) {
-                rest.add(left);
+    private static List<RowRepair.Missing> missing(
+            ReadRound.Result result, List<ReplicaNode> targets, Filter filter) {
+        List<RowRepair.Missing> missing = new ArrayList<>();
+        for (RowRepair.Missing each : new RowRepair().compare(result)) {
+            ByteWriter mutation =
+                    targets.contains(each.replica())
+                            ? filter.apply(each.replica(), each.mutation())
+                            : null;
+            if (mutation != null) {
+                missing.add(new RowRepair.Missing(each.replica(), mutation));
             }
         }
-        return rest;
+        return missing;
     }
 
-    private static @Nullable KeyRange rest(KeyRange range, Answer answer, int section) {
-        byte[] from = answer.rest(section);
-        return from == null ? null : range.rest(from, answer.restRowBytes(section));
-    }
-
-    private void tell(UUID table, List<RowRepair.Missing> missing) throws ReplicaSyncException {
-        if (missing.isEmpty()) {
-            return;
-        }
+    /// @return the number of mutations
+    private int write(UUID table, List<RowRepair.Missing> missing) throws ReplicaSyncException {
         Wakeup wakeup = new Wakeup();
-        RepairRound round = new RepairRound(calls, table, missing, wakeup);
+        RepairRound round =
+                new RepairRound(
+                        calls, table, missing, node -> !barrier.isSupportedBy(node), wakeup);
         while (!round.hasFailed() && round.beginStep()) {
             wakeup.await(round::isOver);
         }
         if (round.hasFailed()) {
+            List<RepairRound.Failure> failures = round.failures();
             throw new ReplicaSyncException(
-                    round.failures().stream()
+                    failures.stream().anyMatch(RepairRound.Failure::isRefusal)
+                            ? Reason.REJECTED
+                            : Reason.UNREACHABLE,
+                    failures.stream()
                             .map(each ->
                                     "%s did not take rows that it lacked: %s"
                                             .formatted(each.replica(), each.reason()))
                             .collect(Collectors.joining("; ")));
         }
-    }
-
-    /// A question to all nodes. Begun and awaited by one thread; answers come on any.
-    private final class Page implements ResponseHandler {
-        private final RangeQuestion question;
-        private final List<ReplicaNode> asked;
-        private final Wakeup wakeup = new Wakeup();
-        private final boolean isDigest;
-        private final List<Answer> answers = new ArrayList<>(); // guarded by this, as the rest
-        private final List<ReplicaNode> answered = new ArrayList<>();
-        private long bytes;
-        private byte @Nullable [] first;
-        private int firstLength;
-        private boolean isSame = true;
-        private @Nullable ReplicaSyncException failure;
-
-        /// @param isDigest whether it is only asked if they have the same
-        Page(RangeQuestion question, List<ReplicaNode> asked, boolean isDigest) {
-            this.question = question;
-            this.asked = asked;
-            this.isDigest = isDigest;
-        }
-
-        ReadRound.Result await() throws ReplicaSyncException {
-            for (ReplicaNode node : asked) {
-                if (node.isSelf()) {
-                    RangeServer.Asker here = new Here(node);
-                    int ranges = question.ranges().size();
-                    calls.readHere(
-                            question,
-                            isDigest ? new ReplicaServer.DigestAsker(ranges, here) : here);
-                } else if (isDigest) {
-                    calls.digest(node, question.encode(), this);
-                } else {
-                    calls.read(node, question.encode(), calls.timeoutNanos(question), this);
-                }
-            }
-            wakeup.await(this::isOver);
-            return result();
-        }
-
-        private synchronized boolean isOver() {
-            return failure != null || answers.size() == asked.size();
-        }
-
-        private synchronized ReadRound.Result result() throws ReplicaSyncException {
-            if (failure != null) {
-                throw failure;
-            }
-            return new ReadRound.Result(question, answers, answered);
-        }
-
-        synchronized long bytes() {
-            return bytes;
-        }
-
-        /// Whether all have answered the same.
-        synchronized boolean isSame() {
-            return isSame;
-        }
-
-        private void take(ReplicaNode from, byte[] array, int length) {
-            try {
-                int begin = isDigest ? Math.min(length, AnswerDigest.HEADER_BYTES) : 0;
-                Answer answer = new Answer(array, begin, length - begin, question.ranges().size());
-                synchronized (this) {
-                    if (first == null) {
-                        first = array;
-                        firstLength = length;
-                    }
-                    isSame &= Arrays.equals(first, 0, firstLength, array, 0, length);
-                    answers.add(answer);
-                    answered.add(from);
-                    bytes += length;
-                }
-                wakeup.wake();
-            } catch (ReplicaFormatException e) {
-                fail(from.endpoint(), String.valueOf(e.getMessage()));
-            }
-        }
-
-        private void fail(Endpoint from, String why) {
-            synchronized (this) {
-                failure = new ReplicaSyncException("%s does not answer: %s".formatted(from, why));
-            }
-            wakeup.wake();
-        }
-
-        @Override
-        public void onResponse(Endpoint from, Message response) {
-            byte[] array = new byte[response.payload().remaining()];
-            response.payload().get(array);
-            for (ReplicaNode node : asked) {
-                if (node.endpoint().equals(from)) {
-                    take(node, array, array.length);
-                }
-            }
-        }
-
-        @Override
-        public void onFailure(Endpoint from, RequestFailure why) {
-            fail(from, why.text());
-        }
-
-        private final class Here implements RangeServer.Asker {
-            private final ReplicaNode self;
-
-            Here(ReplicaNode self) {
-                this.self = self;
-            }
-
-            @Override
-            public void answered(ByteWriter answer) {
-                take(self, answer.array(), answer.length());
-            }
-
-            @Override
-            public void failed(RuntimeException why) {
-                fail(self.endpoint(), String.valueOf(why.getMessage()));
-            }
-        }
+        return missing.size();
     }
 }

@@ -48,6 +48,12 @@ final class WritePayload {
         return late.put(payload.duplicate().position(payload.position() + 1)).flip();
     }
 
+    /// A copy that the replica fsyncs before it acknowledges it.
+    static ByteBuffer withFsync(ByteBuffer payload) {
+        ByteBuffer copy = ByteBuffer.allocate(payload.remaining()).put(payload.duplicate()).flip();
+        return copy.put(0, (byte) (copy.get(0) | FORCED));
+    }
+
     static void add(ByteWriter out, UUID table, byte[] mutation, int offset, int length) {
         out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
         out.writeInt(length).writeBytes(mutation, offset, length);

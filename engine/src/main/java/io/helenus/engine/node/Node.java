@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.coordinator.clock.ClockGuard;
 import io.helenus.engine.hints.HintsOptions;
 import io.helenus.engine.metadatalog.ViewBuildStore;
 import io.helenus.engine.metrics.NodeMetrics;
@@ -66,6 +67,7 @@ public final class Node implements AutoCloseable {
     private final NodeOptions options;
     private final NodeFiles files;
     private final LongSupplier nanoTime = System::nanoTime;
+    private final ClockGuard clockGuard;
     private final LongSupplier wallMicros;
     private final NodeParts parts = new NodeParts();
     private final NodeLoops loops;
@@ -84,7 +86,13 @@ public final class Node implements AutoCloseable {
         this.options = options;
         this.files = files;
         loops = new NodeLoops(options.transport());
-        wallMicros = () -> micros(clock.instant());
+        LongSupplier given = () -> micros(clock.instant());
+        // A clock that an application supplies, such as a test clock, is meant to differ.
+        clockGuard =
+                clock.equals(Clock.systemUTC())
+                        ? ClockGuard.of(given, nanoTime)
+                        : ClockGuard.trusting(given);
+        wallMicros = clockGuard::micros;
     }
 
     private static long micros(Instant instant) {
@@ -165,6 +173,7 @@ public final class Node implements AutoCloseable {
                         .coordinator(
                                 options.addressForNodes(),
                                 definitions.hostId(),
+                                clockGuard,
                                 loops.timer(NodeThreads.timer(threads.ticks())),
                                 placed.replicas(),
                                 tables::stored,
@@ -188,7 +197,7 @@ public final class Node implements AutoCloseable {
         parts.add("timestamps", () -> opened.timestamps().save(queries));
         parts.add("unlogged tables", opened.stored()::flushUnlogged);
         NodeUpkeep upkeep = new NodeUpkeep(threads);
-        upkeep.watch(metrics, new ClockWatch(wallMicros, nanoTime, LOG::warn));
+        upkeep.watch(metrics, new ClockWatch(clockGuard::systemMicros, nanoTime, LOG::warn));
         upkeep.begin(engine, compacting, opened.guard(), () -> opened.timestamps().save(queries));
         parts.add("agreement", agreed::end);
         boolean alone =
@@ -468,7 +477,7 @@ public final class Node implements AutoCloseable {
                         files.metadata(),
                         OpenedNode.metadataDirectory(options),
                         nanoTime,
-                        wallMicros,
+                        clockGuard::systemMicros,
                         random,
                         List.of(peerFacts, clusterEvents, placed, handoff),
                         messages -> {

@@ -1,8 +1,5 @@
 package io.helenus.engine.node;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -12,6 +9,9 @@ import io.helenus.engine.rebalance.AgreedReplicas;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /// Tells requests where rows are, as the cluster changes: hears what was agreed on, and what gossip finds out. Any

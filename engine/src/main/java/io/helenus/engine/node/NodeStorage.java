@@ -12,6 +12,7 @@ import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.MissedWrites;
 import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.clock.ClockGuard;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageEnvironment;
@@ -127,6 +128,7 @@ final class NodeStorage {
     Coordinator coordinator(
             InetSocketAddress self,
             UUID hostId,
+            ClockGuard clock,
             Timer timer,
             ClusterReplicas replicas,
             Function<UUID, @Nullable ServedTable> tables,
@@ -137,7 +139,7 @@ final class NodeStorage {
                 new CoordinatorEnvironment(
                         self,
                         hostId,
-                        wallMicros,
+                        clock,
                         nanoTime,
                         timer,
                         new Random(random.nextLong()),

@@ -110,6 +110,8 @@ public final class QueryProcessor implements RequestHandler {
         this.wallMicros = wallMicros;
         preparation = new Preparation(schemas, tables, preparedStore, wallMicros, preparedMax);
         clock = new WriteClock(wallMicros);
+        coordinator.clock().track(clock);
+        coordinator.clock().track(timeUuids);
         meter = new RequestMeter(metrics, wallMicros);
         writing = new Writing(coordinator, new DiskWorkers(), wallMicros, clock, meter);
         newWorker =
@@ -226,6 +228,13 @@ public final class QueryProcessor implements RequestHandler {
         return execute(bound, request, values, body, ioAllowed, later);
     }
 
+    /// Drivers and operators need the others on a node with a wrong clock, too.
+    private static boolean dependsOnClock(Statement statement) {
+        return !(statement instanceof Statement.ReadVirtual
+                || statement instanceof Statement.UseKeyspace
+                || statement instanceof Statement.Description);
+    }
+
     private static String wrongCount(String begin, Statement.Bound bound, BoundValues values) {
         return "%s were %d markers(?) in CQL but %d bound variables"
                 .formatted(begin, bound.markers().size(), values.count());
@@ -245,6 +254,9 @@ public final class QueryProcessor implements RequestHandler {
             ByteWriter body,
             boolean ioAllowed,
             Completion later) {
+        if (dependsOnClock(bound.statement())) {
+            coordinator.clock().requireInSync();
+        }
         if (!ioAllowed && bound.callsUsers()) {
             return Outcome.NEEDS_IO;
         }
@@ -437,6 +449,7 @@ public final class QueryProcessor implements RequestHandler {
             ByteWriter body,
             boolean ioAllowed,
             Completion later) {
+        coordinator.clock().requireInSync();
         Worker worker = takeWorker(ioAllowed);
         try {
             return batch(worker, kind, entries, request, body, ioAllowed, later);

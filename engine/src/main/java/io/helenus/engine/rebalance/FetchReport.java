@@ -12,6 +12,14 @@ public record FetchReport(
         boolean isDone, long bytes, long partitions, int tablesLeft, String obstacle) {
     private static final int FIXED_BYTES = 1 + Long.BYTES + Long.BYTES + Integer.BYTES;
 
+    /// Prefix of an obstacle that needs an operator. A flag would be misread by nodes of internode version 2.
+    static final String BLOCKED = "Streaming is blocked: ";
+
+    /// Whether streaming has stopped until it is requested again.
+    boolean isBlocked() {
+        return obstacle.startsWith(BLOCKED);
+    }
+
     ByteBuffer encode() {
         byte[] text = obstacle.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(FIXED_BYTES + text.length)

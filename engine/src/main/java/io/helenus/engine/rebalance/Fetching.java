@@ -4,6 +4,8 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.coordinator.ReplicaSync;
 import io.helenus.engine.coordinator.ReplicaSyncException;
+import io.helenus.engine.coordinator.ReplicaSyncException.Reason;
+import io.helenus.engine.coordinator.SyncSession;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.gossip.Endpoint;
@@ -13,24 +15,29 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gets the rows that this node needs before another one, or itself, has come or gone. Runs on a virtual thread
-/// until it has them, or is not wanted any more; others look at it meanwhile.
+/// Streams the rows that this node gains by a bootstrap, decommission or removenode, and fsyncs them. Runs on a virtual
+/// thread until it is done, cancelled, or blocked by an error that needs an operator; any thread may read its report.
 final class Fetching implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(Fetching.class);
     private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// After so many rejected attempts without progress, about 30 s, streaming counts as blocked.
+    private static final int REJECTIONS_MAX = 15;
 
     /// Ends the work of a page that nobody wants.
     private static final class UnwantedException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    private record Piece(UUID table, List<TokenRange> ranges) {}
+    /// The keyspace is part of the key because all keyspaces share the Paxos table.
+    private record Piece(String keyspace, UUID table, List<TokenRange> ranges) {}
 
     private final UUID self;
     private final ClusterState state;
@@ -39,7 +46,9 @@ final class Fetching implements Runnable {
     private final Predicate<Endpoint> isUp;
     private final ReplicaSync sync;
     private final Throttle throttle;
-    private final Set<Piece> done = new HashSet<>(); // of the thread
+    private final Set<Piece> done = new HashSet<>(); // of the thread, as the next
+    private int rejections;
+    private boolean isSuspended; // guarded by this
     private volatile FetchReport report = new FetchReport(false, 0, 0, 0, "");
     private volatile boolean isUnwanted;
 
@@ -77,6 +86,19 @@ final class Fetching implements Runnable {
         return report;
     }
 
+    /// The report for the node that drives the change. A blocked report is returned once; the next call resumes
+    /// streaming, so that a repeated command sees the effect of the operator's fix.
+    synchronized FetchReport poll(Executor workers) {
+        if (isSuspended) {
+            isSuspended = false;
+            report = progress(report.tablesLeft(), "");
+            workers.execute(this);
+        }
+        FetchReport current = report;
+        isSuspended = current.isBlocked();
+        return current;
+    }
+
     void askedBy(Endpoint asker) {
         isSubjectThere = asker.equals(subject.endpoint());
     }
@@ -92,13 +114,14 @@ final class Fetching implements Runnable {
     @Override
     public void run() {
         FetchPlan plan = new FetchPlan(state, subject);
+        rejections = 0;
         while (!isUnwanted) {
             try {
                 fetch(plan.of(self, this::isThere));
                 FetchReport all = report;
                 report = new FetchReport(true, all.bytes(), all.partitions(), 0, "");
                 LOG.info(
-                        "This node has the rows that it needs with {} {}: {} partitions were written, {} bytes compared",
+                        "Streaming for {} ({}) is complete: {} partitions written and fsynced, {} bytes compared",
                         subject,
                         subject.state(),
                         all.partitions(),
@@ -108,12 +131,27 @@ final class Fetching implements Runnable {
                 return;
             } catch (ReplicaSyncException | RuntimeException e) {
                 String why = String.valueOf(e.getMessage());
-                LOG.warn("Rows that this node needs cannot be had: {}. It tries again", why);
-                FetchReport so = report;
-                report = new FetchReport(false, so.bytes(), so.partitions(), so.tablesLeft(), why);
+                if (needsOperator(e)) {
+                    LOG.error("{}{}", FetchReport.BLOCKED, why);
+                    report = progress(report.tablesLeft(), FetchReport.BLOCKED + why);
+                    return;
+                }
+                LOG.warn("Streaming for {} failed: {}; retrying in 2 s", subject, why);
+                report = progress(report.tablesLeft(), why);
                 throttle.pause(AGAIN_NANOS);
             }
         }
+    }
+
+    private boolean needsOperator(Exception failure) {
+        return failure instanceof ReplicaSyncException e
+                && (e.reason() == Reason.NO_SOUND_REPLICA
+                        || e.reason() == Reason.REJECTED && ++rejections >= REJECTIONS_MAX);
+    }
+
+    private FetchReport progress(int tablesLeft, String obstacle) {
+        FetchReport so = report;
+        return new FetchReport(false, so.bytes(), so.partitions(), tablesLeft, obstacle);
     }
 
     private void fetch(List<FetchPlan.Part> parts) throws ReplicaSyncException {
@@ -121,11 +159,9 @@ final class Fetching implements Runnable {
         for (FetchPlan.Part part : parts) {
             left += tables(part).size();
         }
-        LOG.info(
-                "Node {} is {}: this node fetches rows of {} tables",
-                subject,
-                subject.state(),
-                left);
+        LOG.info("Node {} is {}: streaming {} tables to this node", subject, subject.state(), left);
+        SyncSession session = sync.begin(List.of(self));
+        boolean hasViews = false;
         for (FetchPlan.Part part : parts) {
             if (part.from().isEmpty()) {
                 LOG.error(
@@ -134,32 +170,47 @@ final class Fetching implements Runnable {
                         part.ranges().size());
             }
             for (TableSchema table : tables(part)) {
-                FetchReport so = report;
-                report = new FetchReport(false, so.bytes(), so.partitions(), left--, "");
-                Piece piece = new Piece(table.id(), part.ranges());
+                report = progress(left--, "");
+                hasViews |= table.isView();
+                Piece piece = new Piece(part.keyspace().name(), table.id(), part.ranges());
                 if (!part.from().isEmpty() && !done.contains(piece)) {
                     fetch(part, table);
                     done.add(piece);
+                    rejections = 0;
                 }
             }
         }
+        session.makeDurable();
+        if (hasViews && report.partitions() > 0) {
+            session.makeViewUpdatesDurable();
+        }
     }
 
-    /// With those of the keyspace, what the nodes know of the ballots of conditional writes in the same ranges. Without
-    /// that, a change could be forgotten that was decided and not yet written.
+    /// The Paxos state, which may hold an LWT that is accepted but not yet committed, and then the keyspace's tables.
     private static List<TableSchema> tables(FetchPlan.Part part) {
-        List<TableSchema> tables = new ArrayList<>(part.keyspace().tables().values());
-        tables.add(SystemSchema.paxos());
+        List<TableSchema> tables = new ArrayList<>(List.of(SystemSchema.paxos()));
+        tables.addAll(part.keyspace().tables().values());
         return tables;
     }
 
     private void fetch(FetchPlan.Part part, TableSchema table) throws ReplicaSyncException {
+        Set<UUID> here = Set.of(self);
+        ReplicaSync.Nodes nodes = new ReplicaSync.Nodes(part.from(), here, part.fallback());
         try {
-            sync.run(table.id(), part.ranges(), part.from(), List.of(self), this::passed);
+            if (table.id().equals(SystemSchema.paxos().id())) {
+                List<UUID> ids =
+                        part.keyspace().tables().values().stream().map(TableSchema::id).toList();
+                sync.copyPaxosState(ids, part.ranges(), nodes, here, this::passed);
+            } else {
+                sync.copyRows(table.id(), part.ranges(), nodes, this::passed);
+            }
         } catch (ReplicaSyncException e) {
-            if (current.get().schema().table(table.id()) != null) {
+            boolean isDropped =
+                    !table.id().equals(SystemSchema.paxos().id())
+                            && current.get().schema().table(table.id()) == null;
+            if (!isDropped) {
                 throw e.in(table);
-            } // else it was dropped meanwhile
+            }
         }
     }
 

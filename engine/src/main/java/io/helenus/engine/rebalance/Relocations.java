@@ -111,8 +111,7 @@ public final class Relocations {
             return; // it was dropped
         }
         try {
-            var _ = repair.run(state, schema.tables().values(), Repair.Ranges.ALL);
-            repair.moveBallots(state, schema);
+            repair.relocate(state, schema);
         } catch (ReplicaSyncException e) {
             throw new IOException(e.getMessage(), e);
         }

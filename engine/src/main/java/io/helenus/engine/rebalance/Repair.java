@@ -4,12 +4,17 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.ReplicaSync;
 import io.helenus.engine.coordinator.ReplicaSyncException;
+import io.helenus.engine.coordinator.SyncSession;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.system.SystemSchema;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,59 +48,93 @@ public final class Repair {
         this.throttle = throttle;
     }
 
+    /// Runs anti-entropy repair. The repaired rows are durable when this returns.
+    ///
     /// @param tables of keyspaces that are replicated
-    /// @throws ReplicaSyncException if a node does not do its part, such as one that is down; what was done before stays
+    /// @throws ReplicaSyncException if a node is down, fails or has a corrupt SSTable; rows repaired before stay
     public Report run(ClusterState state, Collection<TableSchema> tables, Ranges ranges)
             throws ReplicaSyncException {
-        Progress all = new Progress();
-        int count = 0;
+        Map<TableSchema, List<RepairPlan.Part>> plans = new LinkedHashMap<>();
+        boolean hasViews = false;
         for (TableSchema table : tables) {
             KeyspaceSchema keyspace = state.schema().keyspace(table.keyspace());
             List<RepairPlan.Part> parts =
                     keyspace == null
                             ? List.of()
                             : RepairPlan.of(state, keyspace, ranges, cluster.hostId());
-            if (parts.isEmpty()) {
-                continue;
-            }
-            count++;
-            Progress one = new Progress();
-            for (RepairPlan.Part part : parts) {
-                repair(table, part, one);
-            }
-            LOG.info(
-                    "Table {} is repaired: its replicas lacked something of {} partitions, {} bytes were sent",
-                    table,
-                    one.partitions,
-                    one.bytes);
-            all.bytes += one.bytes;
-            all.partitions += one.partitions;
-        }
-        return new Report(count, all.bytes, all.partitions);
-    }
-
-    /// Those who are about to have rows of a keyspace learn what others know of the ballots of conditional writes to them:
-    /// else a change could be forgotten that was decided and not yet written.
-    public void moveBallots(ClusterState state, KeyspaceSchema keyspace)
-            throws ReplicaSyncException {
-        UUID ballots = SystemSchema.paxos().id();
-        for (RepairPlan.Part part : RepairPlan.of(state, keyspace, Ranges.ALL, cluster.hostId())) {
-            if (!part.gaining().isEmpty()) {
-                sync.run(ballots, part.ranges(), part.known(), part.gaining(), new Progress());
+            if (keyspace != null && !parts.isEmpty()) {
+                plans.put(table, parts);
+                hasViews |= !keyspace.viewsOf(table).isEmpty();
             }
         }
+        SyncSession session = begin(plans.values().stream().flatMap(List::stream).toList());
+        Progress all = new Progress();
+        for (Map.Entry<TableSchema, List<RepairPlan.Part>> plan : plans.entrySet()) {
+            repair(plan.getKey(), plan.getValue(), RepairPlan.Part::forRepair, all);
+        }
+        finish(session, hasViews, all);
+        return new Report(plans.size(), all.bytes, all.partitions);
     }
 
-    private void repair(TableSchema table, RepairPlan.Part part, Progress progress)
+    /// Streams a keyspace whose replication has changed. Replicas that stay are brought up to date as well, Paxos state
+    /// included: under a lower replication factor their quorums no longer overlap the old ones.
+    void relocate(ClusterState state, KeyspaceSchema keyspace) throws ReplicaSyncException {
+        List<RepairPlan.Part> parts = RepairPlan.of(state, keyspace, Ranges.ALL, cluster.hostId());
+        Collection<TableSchema> tables = keyspace.tables().values();
+        if (parts.isEmpty() || tables.isEmpty()) {
+            return;
+        }
+        SyncSession session = begin(parts);
+        Progress all = new Progress();
+        List<UUID> ids = tables.stream().map(TableSchema::id).toList();
+        for (RepairPlan.Part part : parts) {
+            sync.copyPaxosState(ids, part.ranges(), part.forRelocation(), part.gaining(), all);
+        }
+        for (TableSchema table : tables) {
+            repair(table, parts, RepairPlan.Part::forRelocation, all);
+        }
+        finish(session, tables.stream().anyMatch(TableSchema::isView), all);
+    }
+
+    private SyncSession begin(List<RepairPlan.Part> parts) throws ReplicaSyncException {
+        Set<UUID> targets = new LinkedHashSet<>();
+        parts.forEach(part -> targets.addAll(part.lacking()));
+        return sync.begin(targets);
+    }
+
+    private static void finish(SyncSession session, boolean hasViews, Progress progress)
             throws ReplicaSyncException {
+        session.makeDurable();
+        if (hasViews && progress.partitions > 0) {
+            session.makeViewUpdatesDurable();
+        }
+    }
+
+    private void repair(
+            TableSchema table,
+            List<RepairPlan.Part> parts,
+            Function<RepairPlan.Part, ReplicaSync.Nodes> nodes,
+            Progress all)
+            throws ReplicaSyncException {
+        Progress one = new Progress();
         try {
-            sync.run(table.id(), part.ranges(), part.known(), part.lacking(), progress);
+            for (RepairPlan.Part part : parts) {
+                sync.copyRows(table.id(), part.ranges(), nodes.apply(part), one);
+            }
         } catch (ReplicaSyncException e) {
-            if (cluster.state().schema().table(table.id()) != null) {
-                LOG.warn("Table {} is not repaired: {}", table, e.getMessage());
-                throw e.in(table);
-            } // else it was dropped meanwhile
+            if (cluster.state().schema().table(table.id()) == null) {
+                return; // it was dropped meanwhile
+            }
+            LOG.warn("Table {} is not repaired: {}", table, e.getMessage());
+            throw e.in(table);
         }
+        LOG.info(
+                "Table {} is repaired: its replicas lacked something of {} partitions, {} bytes were sent",
+                table,
+                one.partitions,
+                one.bytes);
+        all.bytes += one.bytes;
+        all.partitions += one.partitions;
     }
 
     /// Of one thread.

@@ -1,6 +1,7 @@
 package io.helenus.engine.rebalance;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.coordinator.ReplicaSync;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.gossip.ring.Member;
@@ -22,7 +23,19 @@ final class RepairPlan {
     /// @param known host ids of those whose rows count
     /// @param lacking of those that are given what they lack
     /// @param gaining of these, those that are about to have the ranges
-    record Part(List<TokenRange> ranges, Set<UUID> known, Set<UUID> lacking, Set<UUID> gaining) {}
+    record Part(List<TokenRange> ranges, Set<UUID> known, Set<UUID> lacking, Set<UUID> gaining) {
+        /// A repair cannot vouch for a replica that it cannot read, so corruption fails it.
+        ReplicaSync.Nodes forRepair() {
+            return new ReplicaSync.Nodes(known, lacking, Set.of());
+        }
+
+        /// A relocation goes on as long as one of the old replicas can read the rows.
+        ReplicaSync.Nodes forRelocation() {
+            Set<UUID> old = new LinkedHashSet<>(known);
+            old.removeAll(gaining);
+            return new ReplicaSync.Nodes(known, lacking, old);
+        }
+    }
 
     private record Nodes(Set<UUID> all, Set<UUID> gaining) {}
 

@@ -13,6 +13,7 @@ import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.messaging.Verb;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class RowMovements {
     private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long AGAIN_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long AGAIN_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final long BLOCKED_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int BAD_REQUEST = 256;
 
     private final ClusterMetadata cluster;
@@ -116,7 +118,7 @@ public final class RowMovements {
                 && latest.epoch() >= epoch
                 && latest.subject().hostId().equals(subject)) {
             latest.askedBy(asker);
-            return latest.report();
+            return latest.poll(workers);
         }
         ClusterState state = cluster.state();
         ClusterNode node = state.node(subject);
@@ -134,8 +136,9 @@ public final class RowMovements {
                         cluster.hostId(), state, node, cluster::state, this::isUp, sync, throttle);
         next.askedBy(asker);
         fetching = next;
+        FetchReport initial = next.report();
         workers.execute(next);
-        return next.report();
+        return initial;
     }
 
     /// What this node has fetched last, or fetches now; null if there was nothing.
@@ -147,7 +150,8 @@ public final class RowMovements {
     /// Has every node fetch what it needs before a node that joins or leaves has come or gone. All of them follow the
     /// state already, and no write is under way that does not.
     ///
-    /// @return complete when they have it, or when the cluster has changed so that it is about other ranges
+    /// @return complete when they have it, or when the cluster has changed so that it is about other ranges. Fails if
+    ///     streaming for a leaving node is blocked. A bootstrap keeps trying instead: writes to its ranges need it up.
     public CompletionStage<Void> move(ClusterState state, ClusterNode subject) {
         SortedMap<UUID, Member> gaining = new FetchPlan(state, subject).gaining();
         List<CompletableFuture<Void>> all = new ArrayList<>();
@@ -201,8 +205,16 @@ public final class RowMovements {
         private void hear(FetchReport report) {
             if (report.isDone()) {
                 boolean _ = end.complete(null);
-            } else {
+            } else if (!report.isBlocked()) {
                 again(report.obstacle());
+            } else if (subject.state() == NodeState.JOINING) {
+                timer.after(BLOCKED_NANOS, this::ask);
+            } else {
+                String text =
+                        "%s cannot take over the ranges of %s. %s. Repeat the command once this is fixed"
+                                .formatted(member, subject, report.obstacle());
+                LOG.error("{}", text);
+                boolean _ = end.completeExceptionally(new IOException(text));
             }
         }
 

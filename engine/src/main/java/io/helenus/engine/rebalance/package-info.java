@@ -15,20 +15,25 @@
 /// | `OwnRanges`       | which rows a node has to keep                                                   |
 /// | `Throttle`        | bytes a second of all of it                                                     |
 ///
-/// Who drives a change ([io.helenus.engine.cluster.MembershipChange]) asks every node that gains ranges again and
-/// again how far it is; the first question begins the work. Each fetches a page at a time from a node that loses the
-/// range, or, if that is dead, from all others that have it, compares it with its own rows and writes what it lacks, with
-/// deletions and timestamps. Writes of clients go to it meanwhile, in any order with these. If a node stops, its work
-/// begins anew when it is back; what it has is not written again.
+/// The node that drives a change ([io.helenus.engine.cluster.MembershipChange]) polls every node that gains ranges; the
+/// first request starts streaming. The gaining node reads a page at a time from its sources, compares it with its own rows
+/// and writes what it lacks, with deletions and timestamps. It receives client writes meanwhile, in any order with these.
+/// After a restart it starts over, but does not write again what it has.
 ///
-/// Why no acknowledged write is missed: the first question comes when all nodes know that writes go to those who gain, and
-/// when every write that began before has ended. What was acknowledged until then is on as many of the
-/// nodes that had the range as the level of the write wants, and each of them that goes is replaced by one that has all
-/// that it had. The same holds for promises and votes in conditional writes, which are fetched like rows.
+/// Why no acknowledged write is lost:
 ///
-/// A repair goes through the ranges at the node that was asked for it. It compares digests of pages as long as they are
-/// the same, and pages where they are not; so it reads all rows, and sends little where little is missing. The rows of a
-/// keyspace whose replication has changed are repaired among all who have them and get them.
+/// - Streaming starts when all nodes write to the pending replicas and every earlier write has ended.
+/// - The number of replicas that lack a write never grows: a new replica has everything that the replica it replaces had
+///   or, if none hands over, everything that a set of replicas had that overlaps every quorum.
+/// - Paxos state is streamed in the same way, before the rows of its keyspace.
+/// - A node reports that it is done only after an fsync ([io.helenus.engine.coordinator.SyncSession]).
+///
+/// Where a source has a corrupt SSTable, the affected pages are read from the other replicas. If there is none, or a node
+/// keeps rejecting requests, streaming is *blocked*: it stops until it is requested again, and the operator's command fails.
+///
+/// A repair runs on the node that was asked for it. It compares digests of pages as long as they are the same, and pages
+/// where they are not; so it reads all rows, and sends little where little is missing. A keyspace whose replication has
+/// changed is repaired among all its old and new replicas.
 ///
 /// # Messages
 ///
@@ -38,7 +43,7 @@
 /// |----------|------------------------------------------------------------------------------------------|
 /// | request  | u128 host id of the node that comes or goes · i64 epoch of the state that it is about    |
 /// | response | u8 1 if all is here · i64 bytes · i64 partitions written · i32 tables left · UTF-8 what   |
-/// |          | is in the way                                                                            |
+/// |          | is in the way; it starts with `Streaming is blocked: ` if that needs an operator         |
 ///
 /// # Threads
 ///

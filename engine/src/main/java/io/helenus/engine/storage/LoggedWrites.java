@@ -2,10 +2,13 @@ package io.helenus.engine.storage;
 
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogBusyException;
+import io.helenus.commitlog.CommitLogException;
+import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.commitlog.RecordParts;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Takes writes: each enters the write groups of its tables, goes to the commit log, and then to the memtables. Any thread.
@@ -28,6 +31,29 @@ final class LoggedWrites {
     boolean isForcedFirst() {
         CommitLog opened = log;
         return opened != null && opened.acknowledgesAfterForce();
+    }
+
+    /// Complete when everything appended so far is durable.
+    CompletableFuture<Void> sync() {
+        CommitLog opened = log;
+        if (opened == null || opened.isDurable(opened.position())) {
+            return CompletableFuture.completedFuture(null);
+        }
+        CompletableFuture<Void> durable = new CompletableFuture<>();
+        opened.whenDurable(
+                opened.position(),
+                new DurabilityCallback() {
+                    @Override
+                    public void onDurable(long position) {
+                        durable.complete(null);
+                    }
+
+                    @Override
+                    public void onFailure(long position, CommitLogException failure) {
+                        durable.completeExceptionally(failure);
+                    }
+                });
+        return durable;
     }
 
     /// One mutation.

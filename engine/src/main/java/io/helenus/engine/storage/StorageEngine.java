@@ -406,6 +406,12 @@ public final class StorageEngine implements AutoCloseable {
         return flushes.flush(TableStore::mayHaveUnlogged);
     }
 
+    /// Makes every write that has been applied survive a power loss: fsyncs the commit log, and flushes the tables that
+    /// bypass it. For a thread that may lock.
+    public CompletableFuture<Void> sync() {
+        return CompletableFuture.allOf(writes.sync(), flushUnlogged());
+    }
+
     /// To be called about once a second, by a thread that may lock: tries failed flushes again, and
     /// flushes memtables whose period has passed.
     public void tick() {

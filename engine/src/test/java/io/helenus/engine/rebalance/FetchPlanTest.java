@@ -1,8 +1,5 @@
 package io.helenus.engine.rebalance;
 
-import java.util.Map;
-import io.helenus.engine.schema.ReplicationParams;
-import io.helenus.engine.schema.SchemaTransformation;
 import static io.helenus.engine.cluster.ClusterFixture.apply;
 import static io.helenus.engine.cluster.ClusterFixture.endpoint;
 import static io.helenus.engine.cluster.ClusterFixture.host;
@@ -14,9 +11,12 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.gossip.Location;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /// The sources of a node that joins a data centre with fewer nodes than replicas. Nodes 2 to 4 are in `west`, 5 and 6
@@ -43,7 +43,11 @@ final class FetchPlanTest {
         }
         ReplicationParams replication =
                 ReplicationParams.networkTopology(Map.of("west", 3, "east", 3));
-        state = apply(state, new ClusterTransformation.ChangeSchema(new SchemaTransformation.CreateKeyspace("ks", replication, true)));
+        state =
+                apply(
+                        state,
+                        new ClusterTransformation.ChangeSchema(
+                                new SchemaTransformation.CreateKeyspace("ks", replication, true)));
         state = ClusterFixture.run(state, "CREATE TABLE ks.t (k int PRIMARY KEY)");
         return new FetchPlan(apply(state, new ClusterTransformation.Register(node(7))), node(7));
     }

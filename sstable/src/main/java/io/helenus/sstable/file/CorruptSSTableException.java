@@ -6,11 +6,14 @@ import java.nio.file.Path;
 public final class CorruptSSTableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
+    /// Other nodes, of any release, recognise the error by this text.
+    private static final String MARKER = ": corrupt at offset ";
+
     private final transient Path file;
     private final long offset;
 
     public CorruptSSTableException(Path file, long offset, String what) {
-        super("%s: corrupt at offset %d: %s".formatted(file, offset, what));
+        super(file + MARKER + offset + ": " + what);
         this.file = file;
         this.offset = offset;
     }
@@ -23,6 +26,11 @@ public final class CorruptSSTableException extends RuntimeException {
     static CorruptSSTableException checksum(Path file, long offset, int actual, int expected) {
         return new CorruptSSTableException(
                 file, offset, "checksum is 0x%08x, expected 0x%08x".formatted(actual, expected));
+    }
+
+    /// Whether an error text, such as one received from another node, is that of this exception.
+    public static boolean isReportedBy(String text) {
+        return text.contains(MARKER);
     }
 
     public Path file() {

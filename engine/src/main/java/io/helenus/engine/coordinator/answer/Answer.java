@@ -31,6 +31,15 @@ public final class Answer {
         sections = Arrays.copyOf(found, count + 1);
     }
 
+    /// The answer of a replica that has no rows in any of the ranges.
+    public static Answer empty(int ranges) {
+        ByteWriter out = new ByteWriter();
+        for (int i = 0; i < ranges; i++) {
+            out.writeInt(1).writeByte(AnswerWriter.END).writeInt(0);
+        }
+        return new Answer(out.array(), 0, out.length(), ranges);
+    }
+
     /// Where the part ends that begins with its length.
     private int part(int at, int limit) {
         int length = limit - at < Integer.BYTES ? -1 : ByteWriter.getInt(array, at);

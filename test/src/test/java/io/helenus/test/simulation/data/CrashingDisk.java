@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// forced. What was open before is of no use after either. It may be full for a while, and damage files.
 final class CrashingDisk implements StorageFiles, LogFiles {
     private static final byte[] NOTHING = {};
+    private static final int FIRST_BLOCK_OFFSET = 100;
 
     /// What was there before a write.
     private static final class Replaced {
@@ -65,8 +66,8 @@ final class CrashingDisk implements StorageFiles, LogFiles {
         }
 
         /// Takes back the last ones of what was not forced.
-        void lose(RandomGenerator random) {
-            int kept = random.nextInt(unforced.size() + 1);
+        void lose(RandomGenerator random, boolean losesAll) {
+            int kept = losesAll ? 0 : random.nextInt(unforced.size() + 1);
             for (Replaced old : unforced.subList(kept, unforced.size()).reversed()) {
                 Arrays.fill(bytes, Math.min(old.fileBytes, length), length, (byte) 0);
                 System.arraycopy(old.bytes, 0, bytes, old.at, old.bytes.length);
@@ -84,6 +85,7 @@ final class CrashingDisk implements StorageFiles, LogFiles {
     private final List<List<Renamed>> unforced = new ArrayList<>(); // each list at once
     private int life;
     private boolean isFull;
+    private boolean losesAllUnsynced;
     private boolean wasAtFault;
 
     CrashingDisk(RandomGenerator random) {
@@ -102,7 +104,15 @@ final class CrashingDisk implements StorageFiles, LogFiles {
             change.reversed().forEach(each -> name(each.name, each.before));
         }
         unforced.clear();
-        directories.values().forEach(files -> files.values().forEach(file -> file.lose(random)));
+        directories
+                .values()
+                .forEach(files ->
+                        files.values().forEach(file -> file.lose(random, losesAllUnsynced)));
+    }
+
+    /// From now on a power loss takes every write that was not fsynced, not only some.
+    void loseAllUnsynced() {
+        losesAllUnsynced = true;
     }
 
     /// Whether files can neither come nor grow.
@@ -132,6 +142,17 @@ final class CrashingDisk implements StorageFiles, LogFiles {
         content.bytes[random.nextInt(content.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));
         wasAtFault = true;
         return paths.get(chosen);
+    }
+
+    /// Flips a bit in the first data block of each SSTable in a directory tree.
+    void corruptFirstBlocks(Path tree) {
+        directories.forEach((_, files) ->
+                files.forEach((path, content) -> {
+                    if (path.startsWith(tree) && path.toString().endsWith(".sst")) {
+                        content.bytes[FIRST_BLOCK_OFFSET] ^= 1;
+                    }
+                }));
+        wasAtFault = true;
     }
 
     /// Whether something may have failed because of it.

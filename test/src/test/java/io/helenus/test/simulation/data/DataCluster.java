@@ -288,7 +288,7 @@ final class DataCluster {
         return avoided != null;
     }
 
-    /// Does something when a node has sent so many messages, not counting gossip.
+    /// Does something when a node has sent so many messages, not counting gossip and clock probes.
     void onceSent(DataNode node, int messages, Runnable action) {
         watched = node;
         unsent = messages;
@@ -297,7 +297,10 @@ final class DataCluster {
 
     void sent(DataNode by, DataNode to, Message message) {
         ambush.sent(by, to, message);
-        if (by == watched && message.verb() != Verb.GOSSIP && --unsent == 0) {
+        if (by == watched
+                && message.verb() != Verb.GOSSIP
+                && message.verb() != Verb.CLOCK
+                && --unsent == 0) {
             watched = null;
             onSent.run();
         }

@@ -63,6 +63,11 @@ final class DataNode {
         skewMicros = simulation.between(-SKEW_MICROS_MAX, SKEW_MICROS_MAX);
     }
 
+    /// Sets its clock to differ from the true time by so much.
+    void setClock(long offsetMicros) {
+        skewMicros = offsetMicros;
+    }
+
     long wallMicros() {
         return EPOCH_MICROS + simulation.nowNanos() / 1_000 + skewMicros;
     }

@@ -3,6 +3,7 @@ package io.helenus.test.simulation.data;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.engine.coordinator.ConsistencyLevel.SERIAL;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +13,10 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.test.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A node that joins simulated ones which have rows.
 final class JoiningNodeTest {
@@ -97,5 +101,82 @@ final class JoiningNodeTest {
                 .filter(table -> table.name().table().equals("halves"))
                 .mapToLong(TableStore::memtablePartitions)
                 .sum();
+    }
+
+    /// After the removal one of the two remaining nodes has the only copy.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aNodeThatJoinsAfterRemovenodeHidesNoQuorumWrite(int current) {
+        Operator.Script script = new Operator.Script(1, 3);
+        DataNode only = script.node(current);
+        DataNode stale = script.node(1 - current);
+        DataNode lost = script.node(2);
+        script.disableHints();
+        script.stop(stale);
+        script.insert(only, QUORUM, REPAIRED_ROWS);
+        for (int k = REPAIRED_ROWS; k < 2 * REPAIRED_ROWS; k++) {
+            script.acceptWithoutCommit(lost, "halves", k);
+        }
+        script.startAll();
+
+        script.beginRemovenode(lost);
+        script.awaitMovement();
+        script.beginBootstrap();
+        script.awaitMovement();
+        script.stop(only);
+
+        assertThat(IntStream.range(0, REPAIRED_ROWS)).allMatch(k -> script.finds(stale, QUORUM, k));
+        assertThat(IntStream.range(REPAIRED_ROWS, 2 * REPAIRED_ROWS))
+                .allMatch(k -> script.finds(stale, SERIAL, k));
+    }
+
+    /// The node gains the same ranges of both keyspaces, from different nodes.
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void itStreamsThePaxosStateOfEveryKeyspace(long seed) {
+        Operator.Script script =
+                new Operator.Script(
+                        seed,
+                        5,
+                        "CREATE KEYSPACE a WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}",
+                        "CREATE TABLE a.t (k int PRIMARY KEY, v int)");
+        script.beginAlter(1);
+        script.awaitMovement();
+        script.disableHints();
+        int keys = 60;
+        for (int k = 0; k < keys; k++) {
+            script.acceptWithoutCommit(nonReplica(script.cluster, k), "halves", k);
+        }
+
+        DataNode joined = script.beginBootstrap();
+        script.awaitMovement();
+
+        assertThat(IntStream.range(0, keys))
+                .anyMatch(k -> script.cluster.replicas(k).contains(joined))
+                .allMatch(k -> script.finds(joined, SERIAL, k));
+    }
+
+    /// The replica that stays need not have been in the quorum that accepted the LWT.
+    @Test
+    void aLowerReplicationFactorKeepsAcceptedTransactions() {
+        Operator.Script script = new Operator.Script(1, 4);
+        script.disableHints();
+        for (int k = 0; k < REPAIRED_ROWS; k++) {
+            script.acceptWithoutCommit(nonReplica(script.cluster, k), "halves", k);
+        }
+
+        script.beginAlter(1);
+        script.awaitMovement();
+
+        assertThat(IntStream.range(0, REPAIRED_ROWS))
+                .allMatch(k -> script.finds(script.node(0), SERIAL, k));
+    }
+
+    private static DataNode nonReplica(DataCluster cluster, int key) {
+        List<DataNode> replicas = cluster.replicas(key);
+        return cluster.nodes.stream()
+                .filter(node -> !replicas.contains(node))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import javax.tools.FileObject;
 import javax.tools.ForwardingJavaFileManager;
 import javax.tools.JavaCompiler;
@@ -41,6 +42,16 @@ final class Mistaken extends ClassLoader {
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("The stories cannot be told", e);
         }
+    }
+
+    /// Runs one seed of a scenario with the bug injected.
+    ///
+    /// @param scenario a public class with a public constructor without parameters
+    static void run(PlantedMistake bug, Class<? extends LongConsumer> scenario, long seed)
+            throws IOException, ReflectiveOperationException {
+        Mistaken copy = new Mistaken(compile(bug.className(), bug.source(root())));
+        ((LongConsumer) copy.loadClass(scenario.getName()).getConstructor().newInstance())
+                .accept(seed);
     }
 
     static Path root() {

@@ -19,11 +19,11 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Brings the node of a process into its cluster, and nodes out of it, as `engine.node` does it.
 final class NodeMembership {
     private static final long AGAIN_NANOS = SECOND / 2;
-    private static final String RELEASE = "";
 
     private final NodeProcess process;
     private final FollowedCluster cluster;
@@ -32,6 +32,7 @@ final class NodeMembership {
     private final Supplier<CompletionStage<Void>> farewell;
     private final Executor threads;
     private final Set<UUID> underWay = new HashSet<>(); // asked, never iterated
+    private @Nullable String failure; // of the last change, as its operator sees it
 
     /// @param farewell gives others what this node keeps for them
     NodeMembership(
@@ -58,7 +59,7 @@ final class NodeMembership {
                         self.endpoint(),
                         self.nativeEndpoint(),
                         self.location(),
-                        RELEASE,
+                        self.release(),
                         self.tokens().size(),
                         DataCluster.REPLICAS);
         take(
@@ -92,7 +93,9 @@ final class NodeMembership {
                 throw new IOException(outcome.told("A node does not come or go"));
             }
         } catch (IOException | RuntimeException e) {
-            process.later(0, () -> process.fail("a change of the cluster fails", e));
+            underWay.remove(change.hostId());
+            failure = e.getMessage();
+            process.later(0, () -> process.failed("a change of the cluster fails", e));
         }
     }
 
@@ -122,9 +125,9 @@ final class NodeMembership {
         }
     }
 
-    /// How far the rows are that it fetches.
+    /// How far the rows are that it fetches, and why the last change has failed.
     String told() {
         FetchReport report = movements.report();
-        return report == null ? "" : report.toString();
+        return (report == null ? "" : report.toString()) + (failure == null ? "" : failure);
     }
 }

@@ -15,6 +15,7 @@ import io.helenus.engine.coordinator.ClusterReplicas;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.MissedWrites;
+import io.helenus.engine.coordinator.clock.ClockGuard;
 import io.helenus.engine.hints.Hints;
 import io.helenus.engine.hints.HintsEnvironment;
 import io.helenus.engine.hints.HintsOptions;
@@ -68,6 +69,7 @@ final class NodeProcess {
     private final DataCluster cluster;
     private final Simulation simulation;
     private final long clockNanos; // what its monotonic clock is ahead of the simulation
+    private final ClockGuard clock;
     private final SplittableRandom random;
     private final SimulatedTransport transport;
     private final VirtualThreads threads;
@@ -89,6 +91,7 @@ final class NodeProcess {
         this.node = node;
         this.clockNanos = clockNanos;
         simulation = cluster.simulation;
+        clock = ClockGuard.of(node::wallMicros, this::nanoTime);
         random = new SplittableRandom(simulation.random.nextLong());
         transport = new SimulatedTransport(cluster, this);
         threads =
@@ -103,7 +106,7 @@ final class NodeProcess {
     }
 
     long wallMicros() {
-        return node.wallMicros();
+        return clock.micros();
     }
 
     // ---- what a process is to the simulation
@@ -238,7 +241,7 @@ final class NodeProcess {
                         new CoordinatorEnvironment(
                                 node.endpoint.socketAddress(),
                                 node.hostId(),
-                                this::wallMicros,
+                                clock,
                                 this::nanoTime,
                                 this::later,
                                 random,
@@ -536,6 +539,11 @@ final class NodeProcess {
         if (hints != null) {
             hints.rules().setEnabled(false);
         }
+    }
+
+    /// Hints are stored, but not replayed.
+    void pauseHints() {
+        Objects.requireNonNull(hints).pause();
     }
 
     /// Whether it keeps writes for nobody.

@@ -8,6 +8,7 @@ import io.helenus.commitlog.SegmentKind;
 import io.helenus.engine.schema.FileOptions;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.storage.SSTable;
@@ -104,8 +105,10 @@ final class NodeStorage implements StorageListener {
     }
 
     private Collection<TableSchema> tablesOfClients() {
-        KeyspaceSchema keyspace = process.node.schema().keyspace(DataCluster.KEYSPACE);
-        return keyspace == null ? List.of() : keyspace.tables().values();
+        return process.node.schema().keyspaces().values().stream()
+                .filter(keyspace -> !SchemaNames.isSystem(keyspace.name()))
+                .flatMap(keyspace -> keyspace.tables().values().stream())
+                .toList();
     }
 
     private void attachViews() {
@@ -152,11 +155,12 @@ final class NodeStorage implements StorageListener {
 
     private TableSettings settings(TableSchema table) {
         byte[] header = SchemaHeader.encode(table);
+        KeyspaceSchema keyspace = process.node.schema().keyspace(table.keyspace());
         return new TableSettings(
                 FileOptions.of(table),
                 () -> header,
                 table.dropped().isEmpty() ? null : table.droppedCells(),
-                true,
+                keyspace == null || keyspace.durableWrites(),
                 cluster.flushMillis(),
                 TableBackup.none());
     }

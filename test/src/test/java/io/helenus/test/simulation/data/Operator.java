@@ -2,13 +2,18 @@ package io.helenus.test.simulation.data;
 
 import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.ReplicaShortage;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
 import io.helenus.test.simulation.Simulation;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Has nodes join the cluster and leave it while it works, removes some that are dead, one after the other, and has nodes
@@ -134,6 +139,145 @@ final class Operator {
         NodeProcess process = cluster.anyNode().process();
         if (process != null && simulation.random.nextBoolean()) {
             process.storage().cleanUp();
+        }
+    }
+
+    /// A cluster in one data centre, with replication factor 3, that a test operates step by step.
+    static final class Script {
+        static final String INSERT = "INSERT INTO halves (k, v) VALUES (?, ?)";
+        static final String SELECT = "SELECT v FROM halves WHERE k = ?";
+
+        final DataCluster cluster;
+        final QuietReader client;
+
+        /// Starts the first cluster from a seed on that has the given size and keeps hints.
+        ///
+        /// @param statements that extend the schema, which has the table `halves`
+        Script(long seed, int nodes, String... statements) {
+            cluster = find(seed * 1_000, nodes);
+            client = new QuietReader(cluster);
+            for (String statement : statements) {
+                cluster.schema.apply(statement);
+            }
+            cluster.nodes.forEach(node -> node.follow(cluster.agreed.latest()));
+            startAll();
+        }
+
+        private static DataCluster find(long firstSeed, int nodes) {
+            for (long seed = firstSeed; ; seed++) {
+                DataCluster made =
+                        new DataCluster(
+                                new Simulation(seed, false),
+                                SyncMode.PERIODIC,
+                                List.of(BatchClients.TABLE));
+                if (made.nodes.size() == nodes
+                        && !made.hasTwoDatacenters()
+                        && made.keepsHints()
+                        && made.flushMillis() == 0) {
+                    return made;
+                }
+            }
+        }
+
+        static NodeProcess process(DataNode node) {
+            return Objects.requireNonNull(node.process());
+        }
+
+        DataNode node(int index) {
+            return cluster.nodes.get(index);
+        }
+
+        void startAll() {
+            cluster.nodes.forEach(DataNode::start);
+            cluster.simulation.runFor(3 * SECOND); // until all have noticed the restarts
+            cluster.await("all nodes see each other", 60, cluster::isWhole);
+        }
+
+        /// Kills a node and waits until the others see it down.
+        void stop(DataNode node) {
+            node.kill(false);
+            cluster.await(
+                    node + " is seen down",
+                    60,
+                    () ->
+                            cluster.nodes.stream()
+                                    .noneMatch(
+                                            each -> each.isRunning() && process(each).sees(node)));
+        }
+
+        void disableHints() {
+            cluster.nodes.forEach(node -> process(node).keepNoHints());
+        }
+
+        void flushAll() {
+            for (DataNode node : cluster.nodes) {
+                var _ = process(node).storage().engine().flushAll();
+            }
+            cluster.simulation.runFor(2 * SECOND);
+        }
+
+        /// Writes the rows from 0 on, each with its key as its value.
+        void insert(DataNode coordinator, ConsistencyLevel level, int rows) {
+            for (int k = 0; k < rows; k++) {
+                client.read(coordinator, Query.of(level, INSERT, k, k));
+            }
+        }
+
+        /// Runs an LWT that its replicas accept, and whose commit no other node receives.
+        void acceptWithoutCommit(DataNode coordinator, String table, int key) {
+            cluster.setLostWrites(1);
+            String insert = "INSERT INTO %s (k, v) VALUES (?, ?) IF NOT EXISTS".formatted(table);
+            CqlException failure =
+                    client.failure(
+                            coordinator, Query.of(ConsistencyLevel.QUORUM, insert, key, key));
+            cluster.setLostWrites(0);
+            assertThat(failure)
+                    .isInstanceOfSatisfying(
+                            CqlException.Request.class,
+                            timeout -> assertThat(timeout.writeType()).isEqualTo("SIMPLE"));
+        }
+
+        /// Whether a read through a node finds a row; at ONE a replica reads its own copy.
+        boolean finds(DataNode node, ConsistencyLevel level, int key) {
+            return !client.read(node, Query.of(level, SELECT, key)).rows().isEmpty();
+        }
+
+        DataNode beginBootstrap() {
+            DataNode node = cluster.add();
+            node.follow(cluster.agreed.latest());
+            node.start();
+            return node;
+        }
+
+        void beginRemovenode(DataNode node) {
+            stop(node);
+            cluster.lose(node);
+            process(node(0)).leave(node.hostId());
+        }
+
+        void beginAlter(int factor) {
+            cluster.schema.apply(
+                    "ALTER KEYSPACE k WITH replication = {'class': 'NetworkTopologyStrategy', 'dc0': %d}"
+                            .formatted(factor));
+        }
+
+        /// Waits for the end of what was begun; a node that has left is stopped.
+        void awaitMovement() {
+            cluster.simulation.runFor(SECOND);
+            cluster.await(
+                    "the range movement has ended",
+                    120,
+                    () ->
+                            cluster.agreed.isFollowed()
+                                    && cluster.agreed.latest().relocations().isEmpty()
+                                    && cluster.agreed.latest().nodes().values().stream()
+                                            .allMatch(node -> node.state() == NodeState.NORMAL));
+            for (DataNode node : List.copyOf(cluster.nodes)) {
+                if (cluster.agreed.latest().node(node.hostId()) == null) {
+                    node.kill(false);
+                    cluster.remove(node);
+                }
+            }
         }
     }
 }
