@@ -1,6 +1,7 @@
 package io.helenus.tools.bulk;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -95,6 +96,15 @@ final class ExportCommand extends BulkAction {
     @Mixin private NodeOptions node = new NodeOptions();
 
     @Option(
+            names = "--consistency",
+            paramLabel = "LEVEL",
+            defaultValue = "LOCAL_ONE",
+            description =
+                    "Consistency level of the reads: ONE, TWO, THREE, QUORUM, ALL, LOCAL_ONE, LOCAL_QUORUM"
+                            + " or EACH_QUORUM (default: ${DEFAULT-VALUE}).")
+    private DefaultConsistencyLevel consistency = DefaultConsistencyLevel.LOCAL_ONE;
+
+    @Option(
             names = "--request-timeout",
             paramLabel = "SECONDS",
             defaultValue = "120",
@@ -117,6 +127,11 @@ final class ExportCommand extends BulkAction {
         if (requestTimeout < 1) {
             throw usage("--request-timeout is %d, must be at least 1".formatted(requestTimeout));
         }
+        if (consistency == DefaultConsistencyLevel.ANY || consistency.isSerial()) {
+            throw usage(
+                    "--consistency is %s, must be a level for range reads, such as QUORUM"
+                            .formatted(consistency));
+        }
         node.check(PORT_DEFAULT, this::usage);
         NodeOptions.Login login = node.login(this::usage);
         CsvDialect dialect = dialect();
@@ -135,7 +150,7 @@ final class ExportCommand extends BulkAction {
             throw usage("--output is -, must be a file: exports do not go to standard output");
         }
         Duration timeout = Duration.ofSeconds(requestTimeout);
-        ExportPages pages = new ExportPages(timeout, node.retries(), err());
+        ExportPages pages = new ExportPages(timeout, consistency, node.retries(), err());
         ExportJob job = new ExportJob(output, split.orElse(0L), pages);
         ExportJob.Result result;
         try (CqlSession session =

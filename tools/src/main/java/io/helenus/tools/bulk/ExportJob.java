@@ -2,6 +2,7 @@ package io.helenus.tools.bulk;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.CqlSessionBuilder;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
@@ -224,7 +225,14 @@ final class ExportJob {
             if (lock == null) {
                 throw new BulkFailure("another process is exporting to " + output);
             }
-            kept = prepareParts(query + " LIMIT " + limit + "\n" + format.description());
+            kept =
+                    prepareParts(
+                            query
+                                    + " LIMIT "
+                                    + limit
+                                    + "\n"
+                                    + format.description()
+                                    + consistencyNote());
             if (limit > 0) {
                 inOrder(session, query, limit, format);
             } else {
@@ -238,6 +246,14 @@ final class ExportJob {
             }
         }
         return new Result(rows.get(), files, kept, (System.nanoTime() - startNanos) / 1e9);
+    }
+
+    /// Ranges read at another level must not become part of this export. The default adds nothing, so that an export
+    /// that an older release began can be resumed.
+    private String consistencyNote() {
+        return pages.consistency() == DefaultConsistencyLevel.LOCAL_ONE
+                ? ""
+                : "\nconsistency " + pages.consistency().name();
     }
 
     private void requireNew() throws IOException, BulkFailure {

@@ -2,6 +2,7 @@ package io.helenus.tools.bulk;
 
 import com.datastax.oss.driver.api.core.AllNodesFailedException;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.NoNodeAvailableException;
@@ -30,22 +31,30 @@ final class ExportPages {
     private static final int SMALLER = 4;
 
     private final Duration timeout;
+    private final DefaultConsistencyLevel consistency;
     private final int retries;
     private final PrintWriter err;
 
     /// @param timeout of each request
     /// @param retries of each page
     /// @param err is told of those
-    ExportPages(Duration timeout, int retries, PrintWriter err) {
+    ExportPages(
+            Duration timeout, DefaultConsistencyLevel consistency, int retries, PrintWriter err) {
         this.timeout = timeout;
+        this.consistency = consistency;
         this.retries = retries;
         this.err = err;
+    }
+
+    DefaultConsistencyLevel consistency() {
+        return consistency;
     }
 
     /// @param page with its size and paging state
     /// @throws DriverException if it is given up
     AsyncResultSet next(CqlSession session, BoundStatement page) throws InterruptedException {
-        BoundStatement asked = page.setTimeout(timeout).setIdempotent(true);
+        BoundStatement asked =
+                page.setTimeout(timeout).setConsistencyLevel(consistency).setIdempotent(true);
         long pause = PAUSE_FIRST_MILLIS;
         for (int failures = 1; ; failures++) {
             try {

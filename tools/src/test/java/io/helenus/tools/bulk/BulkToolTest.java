@@ -795,6 +795,37 @@ class BulkToolTest {
     }
 
     @Test
+    void anExportReadsAtItsConsistencyLevel() throws IOException {
+        var _ =
+                start(
+                        Map.of(),
+                        "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}",
+                        "CREATE TABLE ks.t (k int PRIMARY KEY)",
+                        "INSERT INTO ks.t (k) VALUES (7)");
+        assertThat(exportAt("quorum")).isEqualTo(1);
+        assertThat(err).contains("QUORUM", "2 required but only 1 alive");
+        assertThat(exportAt("SERIAL")).isEqualTo(2);
+        assertThat(err).contains("--consistency is SERIAL");
+        assertThat(exportAt("ONE")).as(err).isZero();
+        assertThat(Files.readAllLines(directory.resolve("t.csv"))).containsExactly("k", "7");
+    }
+
+    private int exportAt(String level) {
+        return run(
+                "export",
+                "--table",
+                "ks.t",
+                "--host",
+                client(),
+                "--output",
+                path("t.csv"),
+                "--retries",
+                "0",
+                "--consistency",
+                level);
+    }
+
+    @Test
     void anExportThatCannotBeginLeavesNothing() throws IOException {
         var _ = start(Map.of(), KEYSPACE, CITIES);
         String[] arguments = {

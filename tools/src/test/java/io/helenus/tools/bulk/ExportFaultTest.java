@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.tools.records.CsvDialect;
 import java.io.IOException;
@@ -164,7 +165,13 @@ class ExportFaultTest {
         Path file = directory.resolve("short.csv");
         ExportJob job =
                 new ExportJob(
-                        file, 0, new ExportPages(timeout, 0, new PrintWriter(new StringWriter())));
+                        file,
+                        0,
+                        new ExportPages(
+                                timeout,
+                                DefaultConsistencyLevel.LOCAL_ONE,
+                                0,
+                                new PrintWriter(new StringWriter())));
         AtomicInteger calls = new AtomicInteger();
         try (CqlSession session =
                 ExportJob.connect(client, new NodeOptions.Login("", ""), timeout)) {
