@@ -6,6 +6,7 @@ import io.helenus.engine.coordinator.MutationBatch;
 import io.helenus.engine.coordinator.PartitionQueues.Turn;
 import io.helenus.engine.coordinator.RowAccess;
 import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.ViewWriteLimit;
 import io.helenus.engine.coordinator.WriteEnd;
 import io.helenus.engine.coordinator.WriteType;
 import io.helenus.engine.error.CqlException;
@@ -187,7 +188,7 @@ final class BatchRun {
 
     Outcome write(ByteWriter body, @Nullable Turn turn) {
         WriteType type = checked();
-        MutationBatch mutations = worker.collector.finish();
+        MutationBatch mutations = finish();
         byte[] answer = answer();
         if (mutations.count() > 0) {
             IntConsumer counter = counter(end());
@@ -235,7 +236,13 @@ final class BatchRun {
     MutationBatch change() {
         addAll();
         WriteType _ = checked();
-        return worker.collector.finish();
+        return finish();
+    }
+
+    private MutationBatch finish() {
+        MutationBatch mutations = worker.collector.finish();
+        ViewWriteLimit.check(mutations);
+        return mutations;
     }
 
     /// That has been written.

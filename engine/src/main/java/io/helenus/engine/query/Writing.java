@@ -4,6 +4,7 @@ import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.KeyspaceReplicas;
 import io.helenus.engine.coordinator.PartitionQueues.Turn;
 import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.ViewWriteLimit;
 import io.helenus.engine.coordinator.WriteEnd;
 import io.helenus.engine.coordinator.WriteType;
 import io.helenus.engine.metrics.Counts;
@@ -92,6 +93,7 @@ final class Writing {
             body.writeBytes(VOID);
             return Outcome.DONE;
         }
+        ViewWriteLimit.check(table, worker.mutationBytes);
         meter.sample(table, worker.workspace.partitionKey, worker.mutationBytes.length());
         if (request.isTraced()) {
             Trace.tell(() -> "Writing to " + plan.table());

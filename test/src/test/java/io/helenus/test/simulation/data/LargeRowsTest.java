@@ -2,6 +2,7 @@ package io.helenus.test.simulation.data;
 
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
+import static io.helenus.engine.coordinator.ConsistencyLevel.SERIAL;
 import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 import static java.util.Objects.requireNonNull;
@@ -40,7 +41,9 @@ final class LargeRowsTest {
                             "CREATE TABLE maps " + COLUMNS,
                             "CREATE TABLE brief " + COLUMNS + " WITH gc_grace_seconds = 0",
                             "CREATE TABLE wide (k int PRIMARY KEY, %s)".formatted(each("b%d blob")),
-                            "CREATE TABLE ranges (k int, c blob, PRIMARY KEY (k, c))"));
+                            "CREATE TABLE ranges (k int, c blob, PRIMARY KEY (k, c))",
+                            "CREATE TABLE viewed (k int PRIMARY KEY, g int, b blob, m map<int, blob>)",
+                            view(0), view(1), view(2), view(3), view(4)));
     private final QuietReader client = new QuietReader(cluster);
     private final DataNode writer = cluster.replicas(1).getFirst();
     private final DataNode lacking = cluster.replicas(1).getLast();
@@ -227,6 +230,56 @@ final class LargeRowsTest {
                                 .isEqualTo("[[30]]"));
     }
 
+    @Test
+    void aSmallUpdateMovesALargeRowThroughItsViews() {
+        fill("viewed", "m", " WHERE k = 1");
+
+        write("UPDATE viewed SET g = 2 WHERE k = 1");
+
+        requireLargeViewRow();
+    }
+
+    @Test
+    void aReadRepairsALargeRowAndItsViews() {
+        writeToOne(() -> {
+            fill("viewed", "m", " WHERE k = 1");
+            write("UPDATE viewed SET g = 2 WHERE k = 1");
+            simulation.runFor(30 * SECOND); // its remote view updates are lost, too
+        });
+
+        read(writer, "SELECT * FROM viewed WHERE k = 1");
+
+        requireLargeViewRow();
+    }
+
+    @Test
+    void aLargeConditionalWriteIsRefusedBeforeItIsProposed() {
+        String insert = "INSERT INTO viewed (k, g, b) VALUES (1, 2, 0x%s) IF NOT EXISTS".formatted("ab".repeat(25_000));
+        List<CqlException> failures = new ArrayList<>();
+        requireNonNull(writer.process()).clients().ask(Query.of(ALL, insert), new Failures(failures));
+        simulation.runFor(SECOND);
+
+        assertThat(failures).singleElement().satisfies(failure -> {
+            assertThat(failure.code()).isEqualTo(ErrorCode.INVALID);
+            assertThat(failure).hasMessageContaining("including its materialized view updates");
+        });
+        assertThat(client.read(Query.of(SERIAL, "SELECT g FROM viewed WHERE k = 1")).rows()).isEmpty();
+    }
+
+    private void requireLargeViewRow() {
+        simulation.runFor(15 * SECOND);
+        for (DataNode replica : cluster.replicas(2)) {
+            for (int i = 0; i < 5; i++) {
+                assertThat(readAlone(replica, "SELECT k, collection_count(m) FROM by_g%d WHERE g = 2".formatted(i)))
+                        .isEqualTo("[[1, %d]]".formatted(VALUES));
+            }
+        }
+    }
+
+    private static String view(int number) {
+        return "CREATE MATERIALIZED VIEW by_g%d AS SELECT * FROM viewed WHERE g IS NOT NULL AND k IS NOT NULL PRIMARY KEY (g, k)".formatted(number);
+    }
+
     private static String each(String format) {
         return IntStream.range(0, VALUES)
                 .mapToObj(format::formatted)
@@ -271,6 +324,23 @@ final class LargeRowsTest {
 
     private String readAlone(DataNode replica, String select) {
         return client.read(replica, Query.of(ONE, select)).toString();
+    }
+
+    private record Failures(List<CqlException> seen) implements Reply {
+        @Override
+        public void answered(Answer answer) {
+            throw new AssertionError("The request succeeds: " + answer);
+        }
+
+        @Override
+        public void failed(CqlException why) {
+            seen.add(why);
+        }
+
+        @Override
+        public void lost() {
+            throw new AssertionError("The request is lost");
+        }
     }
 
     private record Rows(List<long[]> seen) implements Reply {
