@@ -9,27 +9,37 @@ import io.helenus.engine.index.Places;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a scan that an index finds, as several replicas have them. First the replicas say where their parts of
 /// the indexes name something, then all are asked for the rows at all of these places: one whose row has changed, and
 /// which does not name it any more, has its say, too. A row may meet one condition by what one replica has, and another by
-/// what another has: so what all say of one condition is put together before it is compared with the others. One thread,
-/// which waits.
+/// what another has: so what all say of one condition is put together before it is compared with the others. Both
+/// steps read ahead over as many segments of the ring as the page is likely to need ([GroupedReads]). One thread, which waits.
 final class SpreadPlaces implements RowCursor {
-    /// Puts questions to as many replicas as the request's level wants.
+    /// Sends requests to as many replicas as the consistency level needs. The suppliers wait for the responses.
     interface Rounds {
-        /// @param searched the same range for each search
-        ReadRound.Result places(ReplicaSet replicas, List<KeyRange> searched, int placesMax);
+        /// @param searched for each segment, its range once for each search
+        Supplier<ReadRound.Result> places(
+                ReplicaSet replicas, List<KeyRange> searched, int placesMax);
 
-        ReadRound.Result rows(ReplicaSet replicas, List<KeyRange> ranges);
+        Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> ranges);
     }
+
+    /// Limits what one request makes a replica search within one timeout.
+    private static final int SEGMENTS_AHEAD_MAX = 128;
+
+    /// A vector search needs every segment, and each costs a graph traversal.
+    private static final int NEAREST_SEGMENTS_AHEAD = 16;
 
     private static final int PLACES_FIRST = 128;
     private static final int PLACES_MAX = 4_096;
@@ -53,9 +63,17 @@ final class SpreadPlaces implements RowCursor {
     private ReplicaSet replicas;
     private byte[] skipped = {}; // what comes before it is of no interest
 
+    // What has been requested ahead.
+    private final RangesAhead ahead;
+    private final int firstAhead;
+    private final Deque<GroupedReads.Sent> placesAhead = new ArrayDeque<>(); // by segment
+    private List<IndexSearch> searchesAhead = List.of(); // in the order of its sections
+    private final Deque<GroupedReads.Sent> rowsAhead = new ArrayDeque<>();
+
     // What is read at the moment.
     private List<KeyRange> ranges = List.of();
     private ReadRound.@Nullable Result result;
+    private int firstSection; // of the result, which belongs to the first range
     private int section;
     private int sections;
     private byte @Nullable [] restAt; // behind which not all have answered
@@ -65,12 +83,18 @@ final class SpreadPlaces implements RowCursor {
     private boolean hasFarther;
 
     /// @param segments ranges of the scan, each with the same replicas
+    /// @param ahead decides how many segments are searched at once, after the first request
+    /// @param firstAhead how many in the first request
     SpreadPlaces(
             Rounds rounds,
             List<IndexSearch> searches,
             boolean withStatics,
             List<KeyRange> segments,
-            List<ReplicaSet> sets) {
+            List<ReplicaSet> sets,
+            RangesAhead ahead,
+            int firstAhead) {
+        this.ahead = ahead;
+        this.firstAhead = firstAhead;
         this.rounds = rounds;
         this.searches = new ArrayList<>(searches);
         this.searches.sort(Comparator.comparing(search -> !search.isOneTerm()));
@@ -105,7 +129,7 @@ final class SpreadPlaces implements RowCursor {
                 open(section + 1);
             } else if (section + 1 < ranges.size()) {
                 ask(ranges.subList(section + 1, ranges.size()));
-            } else if (!findPlaces()) {
+            } else if (!readNextPlaces()) {
                 kind = Kind.END;
                 return kind;
             }
@@ -124,14 +148,21 @@ final class SpreadPlaces implements RowCursor {
     }
 
     private void ask(List<KeyRange> asked) {
-        ranges = List.copyOf(asked);
-        ReadRound.Result answered = rounds.rows(replicas, ranges);
-        result = answered;
-        sections = ranges.size();
-        for (Answer answer : answered.answers()) {
-            sections = Math.min(sections, answer.sections());
+        List<GroupedReads.Read> read = List.of(new GroupedReads.Read(replicas, List.copyOf(asked)));
+        begin(GroupedReads.send(read, rounds::rows).getFirst());
+    }
+
+    private void begin(GroupedReads.Sent sent) {
+        replicas = sent.read().replicas();
+        ranges = sent.read().ranges();
+        result = sent.response().get();
+        firstSection = sent.firstSection();
+        sections = sent.sections();
+        if (sections == 0 && firstSection > 0) {
+            ask(ranges); // a response ended within an earlier read
+        } else {
+            open(0);
         }
-        open(0);
     }
 
     private void open(int which) {
@@ -144,10 +175,10 @@ final class SpreadPlaces implements RowCursor {
         List<Answer> answers = answered.answers();
         RowCursor[] sources = new RowCursor[answers.size()];
         for (int i = 0; i < sources.length; i++) {
-            sources[i] = answers.get(i).open(which, false);
-            restAt = earlier(restAt, answers.get(i).rest(which));
+            sources[i] = answers.get(i).open(firstSection + which, false);
+            restAt = earlier(restAt, answers.get(i).rest(firstSection + which));
         }
-        restRowBytes = restAt == null ? 0 : answered.rowBytesAt(which, restAt);
+        restRowBytes = restAt == null ? 0 : answered.rowBytesAt(firstSection + which, restAt);
         rows =
                 sources.length == 1
                         ? sources[0]
@@ -161,49 +192,123 @@ final class SpreadPlaces implements RowCursor {
         return Arrays.compareUnsigned(one, other) <= 0 ? one : other;
     }
 
-    /// Has the replicas name some more places, and asks for the rows there.
+    /// Moves to the rows of the next places that the indexes name.
     ///
     /// @return false if there are none
-    private boolean findPlaces() {
-        while (segment < segments.size()) {
-            KeyRange all = segments.get(segment);
-            byte[] begin = from;
-            KeyRange left = begin == null ? all : new KeyRange(begin, all.end, false);
-            replicas = sets.get(segment);
-            List<KeyRange> searched = new ArrayList<>(searches.size());
-            for (IndexSearch search : searches) {
-                searched.add(new KeyRange(left.start, left.end, false, search));
-            }
-            List<Answer> answers = rounds.places(replicas, searched, placesMax).answers();
-            placesMax = nearest > 0 ? placesMax : Math.min(PLACES_MAX, 4 * placesMax);
-            List<byte @Nullable []> rests = new ArrayList<>(searches.size());
-            for (int i = 0; i < searched.size(); i++) {
-                rests.add(rest(answers, i, left.start));
-            }
-            List<Integer> used = sparse(rests, left);
-            byte[] rest = null;
-            Places common = null;
-            for (int i : used) {
-                rest = earlier(rest, rests.get(i));
-            }
-            for (int i : used) {
-                Places more = new PlaceList(places(answers, i, rest));
-                common = common == null ? more : new CommonPlaces(common, more);
-            }
-            for (int i = searches.size() - 1; i >= 0; i--) {
-                if (!used.contains(i)) {
-                    searches.remove(i);
+    private boolean readNextPlaces() {
+        while (rowsAhead.isEmpty() && segment < segments.size()) {
+            List<GroupedReads.Read> reads = new ArrayList<>();
+            int count = 0;
+            do {
+                ReplicaSet owners = sets.get(segment);
+                List<KeyRange> found = findPlaces();
+                if (!found.isEmpty()) {
+                    reads.add(new GroupedReads.Read(owners, found));
+                    count += found.size();
                 }
-            }
-            from = rest;
-            segment += rest == null ? 1 : 0;
-            List<KeyRange> found = ranges(all(common));
-            if (!found.isEmpty()) {
-                ask(found);
-                return true;
+            } while (count < PLACES_FIRST && from == null && !placesAhead.isEmpty());
+            rowsAhead.addAll(GroupedReads.send(reads, rounds::rows));
+        }
+        GroupedReads.Sent next = rowsAhead.poll();
+        if (next != null) {
+            begin(next);
+        }
+        return next != null;
+    }
+
+    /// The key ranges of the next places in the current segment; moves on within it, or to the next segment.
+    private List<KeyRange> findPlaces() {
+        KeyRange all = segments.get(segment);
+        byte[] begin = from;
+        KeyRange left = begin == null ? all : new KeyRange(begin, all.end, false);
+        Named named = begin == null ? namedAhead(left) : null;
+        if (named == null) {
+            List<Answer> answers =
+                    rounds.places(sets.get(segment), searched(left), placesMax).get().answers();
+            named = new Named(answers, 0, List.copyOf(searches));
+            raisePlacesMax();
+        }
+        List<byte @Nullable []> rests = new ArrayList<>(searches.size());
+        for (IndexSearch search : searches) {
+            rests.add(rest(named.answers(), named.section(search), left.start));
+        }
+        List<Integer> used = sparse(rests, left);
+        byte[] rest = null;
+        Places common = null;
+        for (int i : used) {
+            rest = earlier(rest, rests.get(i));
+        }
+        for (int i : used) {
+            Places more =
+                    new PlaceList(places(named.answers(), named.section(searches.get(i)), rest));
+            common = common == null ? more : new CommonPlaces(common, more);
+        }
+        for (int i = searches.size() - 1; i >= 0; i--) {
+            if (!used.contains(i)) {
+                searches.remove(i);
             }
         }
-        return false;
+        from = rest;
+        segment += rest == null ? 1 : 0;
+        List<byte[]> places = all(common);
+        places.forEach(_ -> ahead.row());
+        return ranges(places);
+    }
+
+    /// Responses that name the places of one segment, with a section for each search.
+    private record Named(List<Answer> answers, int firstSection, List<IndexSearch> searches) {
+        int section(IndexSearch search) {
+            return firstSection + searches.indexOf(search);
+        }
+    }
+
+    /// @return null if a replica left the segment out of its response, for size or cost
+    private @Nullable Named namedAhead(KeyRange whole) {
+        if (placesAhead.isEmpty()) {
+            searchAhead();
+        }
+        GroupedReads.Sent sent = placesAhead.removeFirst();
+        Named named =
+                new Named(sent.response().get().answers(), sent.firstSection(), searchesAhead);
+        if (sent.firstSection() == 0) {
+            named.answers().forEach(answer -> ahead.answered(answer.length()));
+            if (searchesAhead.size() == searches.size()) {
+                return named; // as if it had been requested alone
+            }
+        }
+        for (IndexSearch search : searches) {
+            if (Arrays.equals(
+                    rest(named.answers(), named.section(search), whole.start), whole.start)) {
+                return null;
+            }
+        }
+        return named;
+    }
+
+    private void searchAhead() {
+        int likely = segment == 0 ? firstAhead : ahead.next(segment);
+        int count = nearest > 0 ? NEAREST_SEGMENTS_AHEAD : Math.min(likely, SEGMENTS_AHEAD_MAX);
+        List<GroupedReads.Read> reads = new ArrayList<>();
+        for (int i = segment; i < Math.min(segments.size(), segment + count); i++) {
+            reads.add(new GroupedReads.Read(sets.get(i), searched(segments.get(i))));
+        }
+        searchesAhead = List.copyOf(searches);
+        placesAhead.addAll(
+                GroupedReads.send(
+                        reads, (set, searched) -> rounds.places(set, searched, placesMax)));
+        raisePlacesMax();
+    }
+
+    private void raisePlacesMax() {
+        placesMax = nearest > 0 ? placesMax : Math.min(PLACES_MAX, 4 * placesMax);
+    }
+
+    private List<KeyRange> searched(KeyRange range) {
+        List<KeyRange> searched = new ArrayList<>(searches.size());
+        for (IndexSearch search : searches) {
+            searched.add(new KeyRange(range.start, range.end, false, search));
+        }
+        return searched;
     }
 
     /// Up to where all have named what one search finds; null for the end.

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The rows of a command as the replicas together have them. What is read of the command is asked for in rounds,
@@ -316,7 +317,13 @@ final class SpreadRows implements RowAccess {
         }
         SpreadPlaces places =
                 new SpreadPlaces(
-                        new NarrowedRounds(), searches, command.table().hasStatic(), ranges, sets);
+                        new NarrowedRounds(),
+                        searches,
+                        command.table().hasStatic(),
+                        ranges,
+                        sets,
+                        scanned,
+                        ahead);
         narrowed = places;
         return places;
     }
@@ -338,20 +345,23 @@ final class SpreadRows implements RowAccess {
 
     private final class NarrowedRounds implements SpreadPlaces.Rounds {
         @Override
-        public ReadRound.Result places(
+        public Supplier<ReadRound.Result> places(
                 ReplicaSet replicas, List<KeyRange> searched, int placesMax) {
             RangeQuestion question =
                     new RangeQuestion(command.table().id(), placesMax, bytesMax, grace, searched);
             ReadRound round =
                     new ReadRound(calls, keyspace, replicas, question, level, retryNanos, waiting);
             round.begin();
-            waiting.await(round::isOver);
-            return round.result();
+            return () -> {
+                waiting.await(round::isOver);
+                return round.result();
+            };
         }
 
         @Override
-        public ReadRound.Result rows(ReplicaSet replicas, List<KeyRange> asked) {
-            return await(SpreadRows.this.begin(replicas, asked));
+        public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked) {
+            ReadRound round = SpreadRows.this.begin(replicas, asked);
+            return () -> await(round);
         }
     }
 

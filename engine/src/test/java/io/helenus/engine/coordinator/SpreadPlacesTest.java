@@ -12,13 +12,16 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,11 +30,14 @@ class SpreadPlacesTest {
     private static final int ROWS = 4_000;
     private static final int REPLICAS = 3;
     private static final int BYTES_MAX = 1 << 20;
-    private static final KeyRange ALL = new KeyRange(new byte[8], key(ROWS), false);
+    private static final int SEGMENTS = 40;
 
     private final Random random = new Random(7);
     private final Set<Integer> asked = new HashSet<>();
     private final List<List<Set<Integer>>> named = new ArrayList<>(); // by search, then replica
+    private int requests;
+    private boolean haveRows;
+    private int sectionsMax = ROWS; // after which the first replica ends a response
 
     private static byte[] key(int row) {
         return new ByteWriter(16)
@@ -70,8 +76,9 @@ class SpreadPlacesTest {
 
     private final class Rounds implements SpreadPlaces.Rounds {
         @Override
-        public ReadRound.Result places(
+        public Supplier<ReadRound.Result> places(
                 ReplicaSet replicas, List<KeyRange> searched, int placesMax) {
+            requests++;
             return result(
                     searched,
                     (replica, range) -> {
@@ -85,12 +92,17 @@ class SpreadPlacesTest {
         }
 
         @Override
-        public ReadRound.Result rows(ReplicaSet replicas, List<KeyRange> ranges) {
+        public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> ranges) {
+            requests++;
             ranges.forEach(range -> asked.add(row(range.start)));
             return result(
                     ranges,
-                    (_, range) -> new PlaceCursor(new PlaceList(List.of()), range.start, range.end),
-                    1);
+                    (_, range) ->
+                            new PlaceCursor(
+                                    new PlaceList(haveRows ? List.of(range.start) : List.of()),
+                                    range.start,
+                                    range.end),
+                    2);
         }
     }
 
@@ -98,12 +110,13 @@ class SpreadPlacesTest {
         RowCursor open(int replica, KeyRange range);
     }
 
-    private static ReadRound.Result result(List<KeyRange> ranges, Source source, int rowsMax) {
+    private Supplier<ReadRound.Result> result(List<KeyRange> ranges, Source source, int rowsMax) {
         List<Answer> answers = new ArrayList<>();
         for (int replica = 0; replica < REPLICAS; replica++) {
             ByteWriter out = new ByteWriter(256);
             AnswerWriter writer = new AnswerWriter(Integer.MAX_VALUE);
-            for (KeyRange range : ranges) {
+            for (KeyRange range :
+                    ranges.subList(0, Math.min(ranges.size(), sectionsMax + replica))) {
                 try (RowCursor cursor = source.open(replica, range)) {
                     int _ = writer.write(cursor, false, rowsMax, BYTES_MAX, out);
                 }
@@ -113,7 +126,7 @@ class SpreadPlacesTest {
         RangeQuestion question =
                 new RangeQuestion(
                         new UUID(0, 0), rowsMax, BYTES_MAX, new GracePeriod(0, 0), ranges);
-        return new ReadRound.Result(question, answers, List.of());
+        return () -> new ReadRound.Result(question, answers, List.of());
     }
 
     /// @param first one of how many rows meets the first condition
@@ -123,15 +136,7 @@ class SpreadPlacesTest {
     void rowsThatMeetAllConditionsTogetherAreAskedFor(int first, int second, boolean areAllUsed) {
         addCondition(first);
         addCondition(second);
-        List<IndexSearch> searches =
-                IntStream.range(0, named.size())
-                        .mapToObj(i ->
-                                IndexSearch.of(
-                                        i, new byte[] {1}, new byte[] {2}, IndexSearch.Kind.TERM))
-                        .toList();
-        SpreadPlaces rows =
-                new SpreadPlaces(
-                        new Rounds(), searches, false, List.of(ALL), List.of(ReplicaSet.NONE));
+        SpreadPlaces rows = scan(1, 1);
         assertThat(rows.next()).as("no replica has a row").isEqualTo(RowCursor.Kind.END);
         Set<Integer> expected = meeting(0);
         expected.retainAll(meeting(1));
@@ -140,5 +145,68 @@ class SpreadPlacesTest {
         } else {
             assertThat(asked).containsAll(expected).hasSizeLessThan(ROWS / 20);
         }
+    }
+
+    @Test
+    void aSelectiveQueryTakesTwoRequestsForEachSetOfReplicas() {
+        addCondition(100);
+        haveRows = true;
+
+        assertThat(read(scan(SEGMENTS, SEGMENTS)))
+                .containsExactlyElementsOf(new TreeSet<>(meeting(0)));
+        assertThat(requests).isEqualTo(2 * REPLICAS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 4000", "3, 40, 1", "3, 1, 5", "30, 40, 2", "30, 7, 3", "2, 2, 4000"})
+    void rowsComeInOrderWhereverResponsesEnd(int oneOf, int firstAhead, int sections) {
+        addCondition(oneOf);
+        addCondition(2);
+        haveRows = true;
+        sectionsMax = sections;
+        Set<Integer> expected = meeting(0);
+        expected.retainAll(meeting(1));
+
+        assertThat(read(scan(SEGMENTS, firstAhead)))
+                .isSorted()
+                .doesNotHaveDuplicates()
+                .containsAll(expected);
+    }
+
+    private SpreadPlaces scan(int segmentCount, int firstAhead) {
+        List<IndexSearch> searches =
+                IntStream.range(0, named.size())
+                        .mapToObj(i ->
+                                IndexSearch.of(
+                                        i, new byte[] {1}, new byte[] {2}, IndexSearch.Kind.TERM))
+                        .toList();
+        List<ReplicaSet> distinct =
+                IntStream.range(0, REPLICAS)
+                        .mapToObj(_ -> new ReplicaSet(List.of(), List.of(), List.of()))
+                        .toList();
+        List<KeyRange> segments = new ArrayList<>();
+        List<ReplicaSet> sets = new ArrayList<>();
+        for (int i = 0; i < segmentCount; i++) {
+            segments.add(
+                    new KeyRange(
+                            token(i * ROWS / segmentCount),
+                            token((i + 1) * ROWS / segmentCount),
+                            false));
+            sets.add(distinct.get(i % REPLICAS));
+        }
+        return new SpreadPlaces(
+                new Rounds(), searches, false, segments, sets, new RangesAhead(ROWS), firstAhead);
+    }
+
+    private static byte[] token(int row) {
+        return Arrays.copyOf(key(row), Long.BYTES);
+    }
+
+    private static List<Integer> read(SpreadPlaces rows) {
+        List<Integer> found = new ArrayList<>();
+        while (rows.next() != RowCursor.Kind.END) {
+            found.add(ByteWriter.getInt(rows.keyArray(), rows.keyOffset()) >>> 16);
+        }
+        return found;
     }
 }

@@ -76,7 +76,8 @@ final class ViewWriteSizeTest {
     @Test
     void aColumnThatNoViewSelectsCountsOnce() {
         session.execute(
-                "INSERT INTO ks.base (k, c, g, other) VALUES (2, 1, 2, '%s')".formatted("x".repeat(400_000)));
+                "INSERT INTO ks.base (k, c, g, other) VALUES (2, 1, 2, '%s')"
+                        .formatted("x".repeat(400_000)));
 
         assertThat(session.execute("SELECT * FROM ks.by_g0 WHERE g = 2").rows()).hasSize(1);
     }
@@ -99,14 +100,20 @@ final class ViewWriteSizeTest {
         assertThat(view.isClean()).isTrue();
 
         session.execute(update.replace("m[1]", "m[2]"));
-        assertThat(session.execute("SELECT collection_count(m) FROM ks.by_g0 WHERE g = 5").one().get(0)).isEqualTo(2);
+        assertThat(
+                        session.execute("SELECT collection_count(m) FROM ks.by_g0 WHERE g = 5")
+                                .one()
+                                .get(0))
+                .isEqualTo(2);
     }
 
     @Test
     void aRowLargerThanARecordMovesThroughAllViewsAndIsDeleted() {
         int elements = 8;
         for (int i = 0; i < elements; i++) {
-            session.execute("UPDATE ks.base SET g = 3, m[%d] = %s WHERE k = 3 AND c = 1".formatted(i, VALUE));
+            session.execute(
+                    "UPDATE ks.base SET g = 3, m[%d] = %s WHERE k = 3 AND c = 1"
+                            .formatted(i, VALUE));
         }
 
         session.execute("UPDATE ks.base SET g = 4 WHERE k = 3 AND c = 1");
@@ -120,7 +127,8 @@ final class ViewWriteSizeTest {
         session.execute("DELETE FROM ks.base WHERE k = 3");
 
         for (int i = 0; i < VIEWS; i++) {
-            assertThat(session.execute("SELECT k FROM ks.by_g" + i + " WHERE g = 4").rows()).isEmpty();
+            assertThat(session.execute("SELECT k FROM ks.by_g" + i + " WHERE g = 4").rows())
+                    .isEmpty();
         }
     }
 }

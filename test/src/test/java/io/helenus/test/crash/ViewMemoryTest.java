@@ -29,7 +29,8 @@ final class ViewMemoryTest {
 
     @Test
     void aLargeWriteIsRefusedAndSmallUpdatesOfLargeRowsAreApplied() throws Exception {
-        try (ServerProgram server = ServerProgram.startAlone(directory, "write_request_timeout=120s");
+        try (ServerProgram server =
+                        ServerProgram.startAlone(directory, "write_request_timeout=120s");
                 CqlSession session = PatientDriver.open(server.client())) {
             session.execute(Keyspaces.create("ks"));
             session.execute("CREATE TABLE ks.base (k int PRIMARY KEY, g int, m map<int, blob>)");
@@ -37,11 +38,16 @@ final class ViewMemoryTest {
                 createView(session, "base", "by_g" + i);
             }
             assertThatThrownBy(() ->
-                            session.execute("UPDATE ks.base SET g = 1, m[0] = ? WHERE k = 1", ByteBuffer.allocate(14_000_000)))
+                            session.execute(
+                                    "UPDATE ks.base SET g = 1, m[0] = ? WHERE k = 1",
+                                    ByteBuffer.allocate(14_000_000)))
                     .isInstanceOf(InvalidQueryException.class)
                     .hasMessageContaining("including its materialized view updates");
             for (int i = 0; i < CELLS; i++) {
-                session.execute("UPDATE ks.base SET m[?] = ? WHERE k = 1", i, ByteBuffer.allocate(CELL_BYTES));
+                session.execute(
+                        "UPDATE ks.base SET m[?] = ? WHERE k = 1",
+                        i,
+                        ByteBuffer.allocate(CELL_BYTES));
             }
 
             session.execute("UPDATE ks.base SET g = 2 WHERE k = 1");

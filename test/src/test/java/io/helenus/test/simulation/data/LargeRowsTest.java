@@ -43,7 +43,11 @@ final class LargeRowsTest {
                             "CREATE TABLE wide (k int PRIMARY KEY, %s)".formatted(each("b%d blob")),
                             "CREATE TABLE ranges (k int, c blob, PRIMARY KEY (k, c))",
                             "CREATE TABLE viewed (k int PRIMARY KEY, g int, b blob, m map<int, blob>)",
-                            view(0), view(1), view(2), view(3), view(4)));
+                            view(0),
+                            view(1),
+                            view(2),
+                            view(3),
+                            view(4)));
     private final QuietReader client = new QuietReader(cluster);
     private final DataNode writer = cluster.replicas(1).getFirst();
     private final DataNode lacking = cluster.replicas(1).getLast();
@@ -254,30 +258,43 @@ final class LargeRowsTest {
 
     @Test
     void aLargeConditionalWriteIsRefusedBeforeItIsProposed() {
-        String insert = "INSERT INTO viewed (k, g, b) VALUES (1, 2, 0x%s) IF NOT EXISTS".formatted("ab".repeat(25_000));
+        String insert =
+                "INSERT INTO viewed (k, g, b) VALUES (1, 2, 0x%s) IF NOT EXISTS"
+                        .formatted("ab".repeat(25_000));
         List<CqlException> failures = new ArrayList<>();
-        requireNonNull(writer.process()).clients().ask(Query.of(ALL, insert), new Failures(failures));
+        requireNonNull(writer.process())
+                .clients()
+                .ask(Query.of(ALL, insert), new Failures(failures));
         simulation.runFor(SECOND);
 
-        assertThat(failures).singleElement().satisfies(failure -> {
-            assertThat(failure.code()).isEqualTo(ErrorCode.INVALID);
-            assertThat(failure).hasMessageContaining("including its materialized view updates");
-        });
-        assertThat(client.read(Query.of(SERIAL, "SELECT g FROM viewed WHERE k = 1")).rows()).isEmpty();
+        assertThat(failures)
+                .singleElement()
+                .satisfies(failure -> {
+                    assertThat(failure.code()).isEqualTo(ErrorCode.INVALID);
+                    assertThat(failure)
+                            .hasMessageContaining("including its materialized view updates");
+                });
+        assertThat(client.read(Query.of(SERIAL, "SELECT g FROM viewed WHERE k = 1")).rows())
+                .isEmpty();
     }
 
     private void requireLargeViewRow() {
         simulation.runFor(15 * SECOND);
         for (DataNode replica : cluster.replicas(2)) {
             for (int i = 0; i < 5; i++) {
-                assertThat(readAlone(replica, "SELECT k, collection_count(m) FROM by_g%d WHERE g = 2".formatted(i)))
+                assertThat(
+                                readAlone(
+                                        replica,
+                                        "SELECT k, collection_count(m) FROM by_g%d WHERE g = 2"
+                                                .formatted(i)))
                         .isEqualTo("[[1, %d]]".formatted(VALUES));
             }
         }
     }
 
     private static String view(int number) {
-        return "CREATE MATERIALIZED VIEW by_g%d AS SELECT * FROM viewed WHERE g IS NOT NULL AND k IS NOT NULL PRIMARY KEY (g, k)".formatted(number);
+        return "CREATE MATERIALIZED VIEW by_g%d AS SELECT * FROM viewed WHERE g IS NOT NULL AND k IS NOT NULL PRIMARY KEY (g, k)"
+                .formatted(number);
     }
 
     private static String each(String format) {
