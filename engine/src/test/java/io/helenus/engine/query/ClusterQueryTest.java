@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// layouts, the random ones with N seeds.
 @Tag("ci")
 class ClusterQueryTest {
+    private static final Path QUERY_SCRIPTS = Path.of("src/test/resources/query");
     private static final Path DDL_SCRIPTS = Path.of("src/test/resources/schema/ddl");
     private static final int SEEDS = Integer.getInteger("helenus.cluster.seeds", 0);
     private static final long FIRST_SEED = Long.getLong("helenus.cluster.first-seed", 1);
@@ -75,15 +77,24 @@ class ClusterQueryTest {
         return pairs;
     }
 
-    private static List<Path> share(List<Path> scripts) {
-        return scripts.stream()
-                .filter(file -> SEEDS > 0 || SHARE.contains(String.valueOf(file.getFileName())))
+    /// The script that `-Dhelenus.script=nulls` names, else all or the share.
+    private static List<Path> selected(Stream<Path> files) {
+        String only = System.getProperty("helenus.script");
+        return files.filter(
+                        file -> {
+                            String name = String.valueOf(file.getFileName());
+                            return only == null
+                                    ? SEEDS > 0 || SHARE.contains(name)
+                                    : name.startsWith(only + ".");
+                        })
+                .sorted()
                 .toList();
     }
 
     static List<Arguments> scripts() throws IOException {
-        List<Path> all = QueryConformanceTest.scripts();
-        return inLayouts(all.size() == 1 ? all : share(all));
+        try (Stream<Path> files = Files.list(QUERY_SCRIPTS)) {
+            return inLayouts(selected(files));
+        }
     }
 
     static List<Arguments> scenarios() {
@@ -99,11 +110,11 @@ class ClusterQueryTest {
 
     static List<Path> ddlScripts() throws IOException {
         try (Stream<Path> files = Files.list(DDL_SCRIPTS)) {
-            return share(files.sorted().toList());
+            return selected(files);
         }
     }
 
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("scripts")
     void scriptReturnsTheRecordedResults(Path file, Layout layout) throws IOException {
         Script script = Script.read(file);
@@ -127,7 +138,7 @@ class ClusterQueryTest {
     }
 
     /// The scripts of the DDL analyzer: every node has to end up with the schema that a single node gets.
-    @ParameterizedTest
+    @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("ddlScripts")
     void schemaChangesReachEveryNode(Path file, @TempDir Path single) throws IOException {
         try (EmbeddedCluster reference = EmbeddedCluster.single(single)) {
@@ -135,7 +146,9 @@ class ClusterQueryTest {
             LocalNode actual = new LocalNode(cluster, layouts().getLast());
             dropKeyspaces(actual);
             for (String line : Files.readAllLines(file)) {
-                if (line.startsWith("> ") && !line.matches("(?i)> (SELECT|DESC).*")) {
+                if (line.startsWith("> ")
+                        && !line.matches("(?i)> (SELECT|DESC).*")
+                        && !expandsToAllDataCenters(line)) {
                     String statement = line.substring(2);
                     assertThat(actual.query(statement).lines())
                             .as(statement)
@@ -148,6 +161,11 @@ class ClusterQueryTest {
             }
             dropKeyspaces(actual);
         }
+    }
+
+    private static boolean expandsToAllDataCenters(String statement) {
+        return statement.contains("NetworkTopologyStrategy")
+                && (statement.contains("replication_factor") || !statement.contains("datacenter1"));
     }
 
     private static void dropKeyspaces(LocalNode client) {
@@ -185,6 +203,47 @@ class ClusterQueryTest {
         return IntStream.range(0, count)
                 .mapToObj(Integer::toString)
                 .collect(Collectors.joining(", "));
+    }
+
+    @Test
+    void pagedInIsRightWithAReplicaDownAndThenStale() throws IOException {
+        LocalNode remote = new AlteredNode(cluster, Layout.named("rf3-remote")).client();
+        remote.run(
+                "CREATE TABLE t (k int, c int, s int static, PRIMARY KEY (k, c))",
+                "UPDATE t SET s = 1 WHERE k IN (1, 2, 3, 4)");
+        for (int i = 0; i < 12; i++) {
+            remote.run("INSERT INTO t (k, c) VALUES (%d, %d)".formatted(1 + i / 3, i % 3));
+        }
+        String select =
+                "SELECT k, c, s FROM altered.t WHERE k IN (1, 2, 3, 4, 5) PER PARTITION LIMIT 2";
+        List<String> expected =
+                List.of(": 1, 2, 1", ": 3, null, 1", ": 4, 0, 2", ": 4, 1, 2", ": 5, 0, null");
+
+        cluster.runWithout(
+                0,
+                () -> {
+                    remote.run(
+                            "DELETE FROM t WHERE k = 1 AND c < 2",
+                            "DELETE FROM t WHERE k = 2",
+                            "DELETE FROM t WHERE k = 3 AND c IN (0, 1, 2)",
+                            "UPDATE t SET s = 2 WHERE k = 4",
+                            "INSERT INTO t (k, c) VALUES (5, 0)");
+                    assertThat(inPagesOfOne(remote, select)).isEqualTo(expected);
+                });
+
+        LocalNode stale = new LocalNode(cluster, Layout.named("rf3"));
+        assertThat(inPagesOfOne(stale, select)).isEqualTo(expected);
+    }
+
+    private static List<String> inPagesOfOne(LocalNode client, String select) {
+        List<String> rows = new ArrayList<>();
+        Answer page = null;
+        do {
+            page = client.query(select, 1, page == null ? null : page.pagingState());
+            assertThat(page.isRows()).as("%s", page.lines()).isTrue();
+            rows.addAll(page.lines().subList(1, page.lines().size()));
+        } while (page.pagingState() != null);
+        return rows;
     }
 
     /// A paging state may be used with other values of the same statement.

@@ -85,6 +85,7 @@ public final class EmbeddedCluster implements AutoCloseable {
                                 .set("endpoint_snitch", "GossipingPropertyFileSnitch")
                                 .set("data_center", i == NODE_WITHOUT_DATA ? "remote" : DATA_CENTER)
                                 .set("num_tokens", "4")
+                                .set("hinted_handoff_enabled", "false") // replicas can be stale
                                 .set("memory_total", "256MiB");
                 TIMEOUTS.forEach(timeout -> node.set(timeout, "30s"));
                 cluster.add(node);
@@ -135,7 +136,13 @@ public final class EmbeddedCluster implements AutoCloseable {
 
     /// Advances the clock by a second, as no node starts twice at the same moment.
     public void restart(int node) throws IOException {
+        runWithout(node, () -> {});
+    }
+
+    /// Stops a node, runs the task, and starts the node again as [#restart] does.
+    public void runWithout(int node, Runnable task) throws IOException {
         nodes.get(node).close();
+        task.run();
         advanceClock(1);
         nodes.set(node, builders.get(node).start());
         awaitAllUp();

@@ -54,6 +54,10 @@ public record Layout(
         return ON_CLUSTER.stream().filter(each -> only == null || each.name.equals(only)).toList();
     }
 
+    public static Layout named(String name) {
+        return ON_CLUSTER.stream().filter(each -> each.name.equals(name)).findFirst().orElseThrow();
+    }
+
     @Override
     public String toString() {
         return name;
