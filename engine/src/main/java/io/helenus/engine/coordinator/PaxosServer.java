@@ -116,6 +116,9 @@ final class PaxosServer {
 
         private void answer(Turn come, boolean mayWait) {
             turn = come;
+            if (dropIfExpired()) {
+                return;
+            }
             Desk known = idle.poll();
             Desk desk = known == null ? new Desk(storage.newReadContext()) : known;
             try {
@@ -131,6 +134,15 @@ final class PaxosServer {
                     idle.add(desk);
                 }
             }
+        }
+
+        /// Safe before the write: to the proposer it is the same as a lost message.
+        private boolean dropIfExpired() {
+            boolean isExpired = asker.isExpired();
+            if (isExpired) {
+                failed(RequestDroppedException.expired());
+            }
+            return isExpired;
         }
 
         private void answerWithDisk() {
@@ -198,7 +210,9 @@ final class PaxosServer {
             byte[] bytes = mutation.toArray();
             storage.whenMayWrite(() -> {
                 try {
-                    write(bytes, bytes.length);
+                    if (!dropIfExpired()) {
+                        write(bytes, bytes.length);
+                    }
                 } catch (RuntimeException e) {
                     failed(e);
                 }
