@@ -275,6 +275,13 @@ public final class Coordinator {
         return new ReplicaSync(calls, replicas, storage, barrier);
     }
 
+    /// Creates a writer for one bulk-loaded file. Unlike the coordinator, it blocks.
+    ///
+    /// @param schemaEpoch that the replicas of the table's views must have
+    public CursorWriter newCursorWriter(TableStore table, long schemaEpoch) {
+        return new CursorWriter(writes, environment.timer(), table, schemaEpoch);
+    }
+
     /// For one thread.
     public Reads newReads() {
         return new Reads(storage.newReadContext(), calls);

@@ -220,7 +220,7 @@ public final class Node implements AutoCloseable {
                     checks.imported(table);
                 });
         if (!alone) {
-            listenForNodes(opened); // and serve nobody before it is clear who is there
+            listenForNodes(opened, coordinator); // and serve nobody before it is clear who is there
         }
         agreed.servingStop().requireServing();
         TraceSampling sampling = new TraceSampling(opened.random());
@@ -228,7 +228,7 @@ public final class Node implements AutoCloseable {
         serveClients(threads, requests, opened.guard());
         agreed.serving(nativeAddress());
         if (alone) {
-            listenForNodes(opened);
+            listenForNodes(opened, coordinator);
         }
         startAdmin(
                 engine,
@@ -502,7 +502,7 @@ public final class Node implements AutoCloseable {
         return !agreed.hasOthers();
     }
 
-    private void listenForNodes(OpenedNode opened) throws IOException {
+    private void listenForNodes(OpenedNode opened, Coordinator coordinator) throws IOException {
         NodeInternode others = internode;
         if (others != null) {
             NodeStreams streams =
@@ -512,6 +512,7 @@ public final class Node implements AutoCloseable {
                                     opened.definitions(),
                                     opened.stored().engine(),
                                     opened.agreed().service(),
+                                    coordinator,
                                     this::isUp,
                                     options.operations().roomBytesMin(),
                                     nanoTime));

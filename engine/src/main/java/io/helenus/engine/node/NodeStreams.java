@@ -2,6 +2,7 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -10,6 +11,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.streaming.StreamService;
 import io.helenus.engine.streaming.StreamTables;
 import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.RowCursor;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.util.UUID;
@@ -29,6 +31,7 @@ final class NodeStreams implements StreamTables, AutoCloseable {
     private final SchemaAuthority schemas;
     private final StorageEngine storage;
     private final ClusterMetadata cluster;
+    private final Coordinator coordinator;
     private final Predicate<Endpoint> isUp;
     private final long roomBytesMin;
     private final ThreadPoolExecutor workers;
@@ -38,12 +41,14 @@ final class NodeStreams implements StreamTables, AutoCloseable {
             SchemaAuthority schemas,
             StorageEngine storage,
             ClusterMetadata cluster,
+            Coordinator coordinator,
             Predicate<Endpoint> isUp,
             long roomBytesMin,
             LongSupplier nanoTime) {
         this.schemas = schemas;
         this.storage = storage;
         this.cluster = cluster;
+        this.coordinator = coordinator;
         this.isUp = isUp;
         this.roomBytesMin = roomBytesMin;
         workers =
@@ -96,6 +101,13 @@ final class NodeStreams implements StreamTables, AutoCloseable {
     @Override
     public boolean isUp(Endpoint other) {
         return isUp.test(other);
+    }
+
+    @Override
+    public void write(TableStore table, RowCursor rows) throws IOException {
+        coordinator
+                .newCursorWriter(table, schemas.current().epoch())
+                .write(rows, workers::isShutdown);
     }
 
     @Override

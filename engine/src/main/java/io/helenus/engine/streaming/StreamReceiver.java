@@ -245,7 +245,12 @@ final class StreamReceiver implements AutoCloseable {
         TableImport checks = checks(into, state);
         long generation = StreamFormat.NO_GENERATION;
         try {
-            generation = complete.finish(expected.checksum(), checks).generation();
+            if (into.store().followers() == null) {
+                generation = complete.finish(expected.checksum(), checks).generation();
+            } else {
+                complete.read(
+                        expected.checksum(), checks, rows -> tables.write(into.store(), rows));
+            }
         } catch (IllegalArgumentException | InvalidSchemaBytesException e) {
             throw new StreamException("file %s: %s".formatted(fileName, e.getMessage()));
         }

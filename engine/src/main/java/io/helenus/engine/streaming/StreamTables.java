@@ -5,6 +5,8 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -29,4 +31,8 @@ public interface StreamTables {
 
     /// Whether the failure detector considers another node up.
     boolean isUp(Endpoint other);
+
+    /// Applies rows to this node's replica through the write path, with their view updates. Blocks until they are
+    /// durable.
+    void write(TableStore table, RowCursor rows) throws IOException;
 }
