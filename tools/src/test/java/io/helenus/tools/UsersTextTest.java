@@ -37,6 +37,24 @@ class UsersTextTest {
                 .isEqualTo(1);
         assertThat(bulk.out()).contains("Passed over    " + SHOWN, "int from '" + SHOWN + "'");
 
+        Console failed = new Console();
+        assertThat(
+                        failed.run(
+                                "bulk",
+                                "write",
+                                "--schema",
+                                schema.toString(),
+                                "--table",
+                                "ks.t",
+                                "--input",
+                                input.toString(),
+                                "--output",
+                                tables + "2",
+                                "--max-errors",
+                                "0"))
+                .isEqualTo(1);
+        assertThat(failed.err()).contains(SHOWN).hasLineCount(1);
+
         Console dump = new Console();
         assertThat(dump.run("sstable", "dump", tables)).isZero();
         assertThat(dump.out()).contains("partition k = '" + SHOWN + "'");

@@ -1,7 +1,6 @@
 package io.helenus.tools.bulk;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.output.EscapingWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -90,7 +89,7 @@ public final class BulkTool implements Runnable {
                     if (text == null) {
                         throw failure;
                     }
-                    err.println("helenus bulk: " + ControlCharacters.escape(text));
+                    err.println("helenus bulk: " + text);
                     err.flush();
                     return FAILED;
                 })

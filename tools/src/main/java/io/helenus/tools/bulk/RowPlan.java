@@ -3,6 +3,7 @@ package io.helenus.tools.bulk;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.shell.format.ControlCharacters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -82,7 +83,7 @@ final class RowPlan {
         } catch (BulkFailure e) {
             throw new BulkFailure(
                     "%s; the file has the columns %s (--columns names them, --delimiter separates them)"
-                            .formatted(e.getMessage(), names),
+                            .formatted(e.getMessage(), ControlCharacters.escape(names.toString())),
                     e);
         }
         return new RowPlan(table, plan.columns(), plan.fields, false, passedOver);
