@@ -179,6 +179,16 @@ public final class ClusterState {
         return recentProposals.get(proposalId);
     }
 
+    /// Whether a later state shows that it does not descend from this one. Hashes cannot tell without the
+    /// entries in between, so this compares the proposals of the epochs that both states remember.
+    public boolean isContradictedBy(ClusterState later) {
+        long earliest = later.epoch - later.recentProposals.size() + 1;
+        return recentProposals.entrySet().stream()
+                .anyMatch(each ->
+                        each.getValue() >= earliest
+                                && !each.getValue().equals(later.epochOf(each.getKey())));
+    }
+
     Map<UUID, Long> recentProposals() {
         return recentProposals;
     }

@@ -5,6 +5,7 @@
 /// |--------------------------|------------------------------------------------------------------|
 /// | `MetadataLog`            | the file: records, appended and forced, or all written anew      |
 /// | `MetadataHistory`        | what was in it when it was opened                                |
+/// | `RestoreDetector`        | notices that the directory is a copy                             |
 /// | `SchemaStore`            | the current schema, and who hears of each change                 |
 /// | `PreparedStatementStore` | the file of prepared statements                                  |
 /// | `IssuedTimestamps`       | the latest timestamp that was given out                          |
@@ -50,6 +51,13 @@
 ///
 /// After so many changes the agreement has the log written anew, as identity and a snapshot: under a
 /// temporary name, forced, renamed, the directory forced.
+///
+/// # `anchor`, `anchor.stamp`, `restored`
+///
+/// In a cluster of several nodes, `anchor` is rewritten at each epoch, and `anchor.stamp` then gets one line:
+/// the epoch, a space, and the status change time of `anchor`. Neither is synced. A start that finds another
+/// time, or a log before that epoch, creates the empty file `restored`, which an operator may create too. It is
+/// deleted when the node has rebuilt its votes.
 ///
 /// # `prepared.log`
 ///

@@ -98,10 +98,13 @@ final class NodeCluster {
                 schemaVersion(now, node, said));
     }
 
-    /// Gossip says it, up to seconds late: clients that wait for agreement would wait as long. A node that
-    /// is where this one is has the same schema.
+    /// Gossip may be seconds late, and clients that wait for schema agreement would wait as long. So a node that
+    /// has reached this node's epoch counts as having its schema, but only until gossip has that epoch too:
+    /// after a fork, equal epochs have different schemas.
     private @Nullable UUID schemaVersion(ClusterState now, ClusterNode node, PeerFacts.Facts said) {
-        return epochOf.applyAsLong(node.endpoint()) == now.epoch()
+        boolean gossipIsCurrent =
+                Long.toString(now.epoch()).equals(said.get(StateKey.METADATA_EPOCH));
+        return !gossipIsCurrent && epochOf.applyAsLong(node.endpoint()) == now.epoch()
                 ? now.schema().version()
                 : said.schemaVersion();
     }

@@ -43,13 +43,14 @@ final class NodeGossip implements LocalState {
 
     @Override
     public void tell(BiConsumer<StateKey, String> out) {
+        long applied = epoch.getAsLong(); // first, so that the schema version is never older
         NodeInfo now = info.get();
         boolean serving = servesClients.getAsBoolean();
         out.accept(StateKey.DATA_CENTER, now.datacenter());
         out.accept(StateKey.RACK, now.rack());
         out.accept(StateKey.RELEASE_VERSION, now.releaseVersion());
         out.accept(StateKey.SCHEMA_VERSION, String.valueOf(now.schemaVersion()));
-        out.accept(StateKey.METADATA_EPOCH, Long.toString(epoch.getAsLong()));
+        out.accept(StateKey.METADATA_EPOCH, Long.toString(applied));
         out.accept(StateKey.MESSAGING_VERSION, Integer.toString(NettyTransport.VERSION));
         out.accept(StateKey.LOAD, Long.toString(load()));
         if (serving) {

@@ -9,12 +9,14 @@ import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.MetadataEnvironment;
 import io.helenus.engine.cluster.metadata.MetadataService;
+import io.helenus.engine.cluster.metadata.RestoreGuard;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.MetadataHistory;
 import io.helenus.engine.metadatalog.MetadataLog;
 import io.helenus.engine.metadatalog.MetadataRecord;
 import io.helenus.engine.metadatalog.NodeIdentity;
+import io.helenus.engine.metadatalog.RestoreDetector;
 import io.helenus.engine.metadatalog.SchemaStore;
 import io.helenus.engine.rebalance.ChangeSteps;
 import io.helenus.engine.schema.TableSchema;
@@ -70,6 +72,7 @@ final class NodeMetadata implements AutoCloseable {
     private final ChangeSteps steps;
     private final NodeMembership membership;
     private final ServingStop servingStop;
+    private final RestoreGuard restoreGuard;
     private final AtomicBoolean announcing = new AtomicBoolean();
     private volatile @Nullable InetSocketAddress serving; // clients
     private volatile @Nullable String dataRefusal;
@@ -108,6 +111,11 @@ final class NodeMetadata implements AutoCloseable {
                         options.cluster().agreement(),
                         new MetadataEnvironment(owner, applier, timer, nanoTime, random));
         servingStop = new ServingStop(files, this::leaveLog, options.operations().death());
+        service.whenForked(servingStop::stopAndBlockRestart);
+        restoreGuard =
+                new RestoreGuard(
+                        new RestoreDetector(options.dataDirectory().resolve(DIRECTORY), files),
+                        service);
         steps = new ChangeSteps(service, timer, nanoTime, options.cluster().timeouts());
         membership =
                 new NodeMembership(
@@ -197,6 +205,7 @@ final class NodeMetadata implements AutoCloseable {
             service.restore(history);
             requireNode();
             requireSameLocation();
+            restoreGuard.check();
             if (service.state().nodes().size() == 1) {
                 updateAddresses();
                 Outcome _ = await(service.propose(ClusterPlans.placeRows()), WAIT_SECONDS);
@@ -206,6 +215,7 @@ final class NodeMetadata implements AutoCloseable {
         } else if (history.identity() == null) {
             log.append(new MetadataRecord.Identity(identity));
         }
+        service.addListener(restoreGuard);
         service.addListener(this::keepUp);
         judge(service.current());
     }

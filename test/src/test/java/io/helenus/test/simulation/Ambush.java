@@ -51,7 +51,11 @@ final class Ambush {
                 case AgreementEffect.Rewrite _ -> WRITES_ANEW;
                 case AgreementEffect.Answer(_, Outcome outcome) ->
                         outcome instanceof Outcome.Committed ? ANSWERS : null;
-                case AgreementEffect.Append _, AgreementEffect.Halted _, AgreementEffect.Warned _ ->
+                case AgreementEffect.Append _,
+                        AgreementEffect.Halted _,
+                        AgreementEffect.Warned _,
+                        AgreementEffect.Forked _,
+                        AgreementEffect.Recovered _ ->
                         null;
             };
         }

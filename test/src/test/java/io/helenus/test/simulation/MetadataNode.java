@@ -39,6 +39,7 @@ final class MetadataNode {
     private @Nullable MetadataProcess process;
     private boolean leaving;
     private boolean gone;
+    private boolean restored; // the durable marker
 
     MetadataNode(MetadataCluster cluster, int index) {
         this.cluster = cluster;
@@ -159,6 +160,19 @@ final class MetadataNode {
         if (step != null) {
             repeatedStep = step;
         }
+    }
+
+    /// Its disk is marked as restored from a copy.
+    void markRestored() {
+        restored = true;
+    }
+
+    boolean isRestored() {
+        return restored;
+    }
+
+    void recovered() {
+        restored = false;
     }
 
     /// The process stands still for a while: its timers are late.

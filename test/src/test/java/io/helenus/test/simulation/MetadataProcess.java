@@ -111,7 +111,7 @@ final class MetadataProcess implements SimulatedDisk.User {
                 cluster.checker.applied(node.toString(), null, state, null);
                 onState(state);
             }
-            run(List::of);
+            run(() -> node.isRestored() ? agreement.recoverVotes(now()) : List.of());
         }
         simulation.after(simulation.between(0, SECOND), this::gossipTick);
     }
@@ -304,6 +304,8 @@ final class MetadataProcess implements SimulatedDisk.User {
                     throw simulation.failure(node + " halts: " + why);
                 }
             }
+            case AgreementEffect.Forked(String why) -> throw simulation.failure(node + ": " + why);
+            case AgreementEffect.Recovered() -> node.recovered();
             case AgreementEffect.Warned(_, String text) ->
                     simulation.say(() -> "%s warns: %s".formatted(node, text));
         }

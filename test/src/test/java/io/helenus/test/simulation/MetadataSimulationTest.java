@@ -1,6 +1,8 @@
 package io.helenus.test.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.testing.Effort;
 import java.util.stream.Stream;
@@ -40,6 +42,28 @@ final class MetadataSimulationTest {
                 });
         System.out.printf(
                 "metadata: seeds %d to %d: %s%n", FIRST_SEED, FIRST_SEED + SEEDS - 1, stories);
+    }
+
+    @Test
+    void aRestoredMemberNeverForksTheLog() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 10; seed++) {
+            MetadataStory story = new MetadataStory(seed, PlantedBug.NONE, false);
+            assertThatCode(() -> story.runWithRestores(true))
+                    .as("seed %d", seed)
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void aRestoredMemberThatVotesAtOnceDoesForkIt() {
+        assertThatThrownBy(
+                        () -> {
+                            for (long seed = 1; seed <= 50; seed++) {
+                                new MetadataStory(seed, PlantedBug.NONE, false)
+                                        .runWithRestores(false);
+                            }
+                        })
+                .hasMessageContaining("others have");
     }
 
     private static void tell(long seed) {

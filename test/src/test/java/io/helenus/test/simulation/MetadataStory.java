@@ -12,7 +12,9 @@ import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.AgreementEffect;
 import io.helenus.engine.cluster.agreement.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.SortedSet;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 
@@ -72,6 +74,46 @@ final class MetadataStory {
         }
         settle();
         return simulation.traceHash();
+    }
+
+    /// A scenario in which nodes are restored from old copies of their disks, under message loss and delay.
+    ///
+    /// @param noticed whether a restored node knows that it is one; if not, the log can fork
+    void runWithRestores(boolean noticed) {
+        cluster.nodes.forEach(MetadataNode::start);
+        await("not all nodes join", this::isSettled);
+        List<List<byte[]>> copies = cluster.nodes.stream().map(node -> node.disk().copy()).toList();
+        for (int round = 0; round < 3; round++) {
+            badWeather();
+            List<MetadataNode> members = new ArrayList<>(cluster.nodes);
+            SortedSet<UUID> ids = agreed().members();
+            members.removeIf(node -> !ids.contains(node.hostId()));
+            Collections.shuffle(members, simulation.random);
+            MetadataNode restored = members.getFirst();
+            MetadataNode lagging = members.getLast();
+            lagging.crash();
+            changeSchema();
+            simulation.runFor(simulation.spread(MILLI, 3 * SECOND));
+            cluster.nodes.forEach(MetadataNode::crash);
+            simulation.runFor(2 * SECOND); // until no message is in flight
+            restored.disk().restore(copies.get(restored.index));
+            if (noticed) {
+                restored.markRestored();
+            }
+            for (MetadataNode node : cluster.nodes) {
+                boolean isEarly = node == restored || node == lagging;
+                simulation.after(
+                        simulation.between(MILLI, isEarly ? SECOND : RESTART_NANOS_MAX),
+                        node::start);
+            }
+            for (int i = 0; i < 6; i++) {
+                simulation.runFor(SECOND);
+                changeSchema();
+            }
+            cluster.network.setWeather(SimulatedNetwork.Weather.FINE);
+            await("a restored node does not recover", () -> !restored.isRestored() && isSettled());
+        }
+        settle();
     }
 
     String trace() {

@@ -58,6 +58,16 @@ final class SimulatedDisk {
         return List.copyOf(durable);
     }
 
+    /// A backup of what is durable.
+    List<byte[]> copy() {
+        return List.copyOf(durable);
+    }
+
+    /// Replaces the content with a backup, while no process uses the disk.
+    void restore(List<byte[]> copy) {
+        durable = new ArrayList<>(copy);
+    }
+
     /// Whether forcing often takes long.
     void setSlow(boolean value) {
         slow = value;

@@ -10,11 +10,14 @@ import io.helenus.engine.cluster.LogEntry;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Accept;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Accepted;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Body;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Checkpoint;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Decided;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Entries;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Prepare;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Probe;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Promise;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Pull;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Recover;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Rejected;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Snapshot;
 import io.helenus.engine.schema.TableSchema;
@@ -51,6 +54,7 @@ public final class Agreement {
     private final LogTail tail;
     private final Proposer proposer;
     private final AfterForce afterForce;
+    private final ForkDetector forks;
     private final Deque<Body> inbox = new ArrayDeque<>(); // from this node to itself
     private final TreeSet<Endpoint> warned = new TreeSet<>();
 
@@ -66,6 +70,7 @@ public final class Agreement {
     private long pullUntilNanos;
     private long askAtNanos;
     private @Nullable String halted;
+    private @Nullable VoteRecovery recovery; // while this node may have forgotten votes
 
     // Of the call that runs.
     private final List<AgreementEffect> effects = new ArrayList<>();
@@ -87,6 +92,7 @@ public final class Agreement {
         this.random = random;
         this.views = List.copyOf(views);
         tail = new LogTail(settings);
+        forks = new ForkDetector(hostId, settings);
         afterForce = new AfterForce(rules.waitsForDisk());
         proposer = new Proposer(this, settings, rules, hostId, random);
     }
@@ -119,6 +125,14 @@ public final class Agreement {
         begin(nowNanos);
         served = true;
         askAtNanos = nowNanos; // what happened meanwhile?
+    }
+
+    /// Declares, right after [#restore], that the records are from a copy and may lack later votes. This node
+    /// does not vote until [AgreementEffect.Recovered].
+    public List<AgreementEffect> recoverVotes(long nowNanos) {
+        begin(nowNanos);
+        recovery = new VoteRecovery(hostId, settings, random, nowNanos);
+        return end();
     }
 
     /// Makes a cluster of this node alone.
@@ -190,6 +204,10 @@ public final class Agreement {
     /// After which time [#onTick] has something to do, if nothing happens until then.
     public long wakeAfterNanos(long atNanos) {
         long asking = Math.max(0, askAtNanos - atNanos);
+        if (halted == null) {
+            asking = Math.min(asking, forks.wakeAfterNanos(atNanos));
+            asking = recovery == null ? asking : Math.min(asking, recovery.wakeAfterNanos(atNanos));
+        }
         return Math.min(asking, proposer.wakeAfterNanos(atNanos));
     }
 
@@ -224,9 +242,11 @@ public final class Agreement {
 
     public List<AgreementEffect> onMessage(Endpoint from, AgreementMessage message, long nowNanos) {
         begin(nowNanos);
-        if (halted == null && isOurs(from, message)) {
+        if (halted == null && isOurs(from, message) && hasSameLog(from, message)) {
             handle(from, message.sender(), message.body());
-            if (message.epoch() > epoch() && state != null) {
+            if (message.epoch() > epoch()
+                    && state != null
+                    && !forks.hasDiverged(message.sender())) {
                 pull(from);
             }
         }
@@ -325,6 +345,10 @@ public final class Agreement {
     }
 
     private List<AgreementEffect> end() {
+        if (halted == null && state != null) {
+            continueRecovery();
+            judgeFork();
+        }
         boolean busy = halted == null;
         while (busy) {
             Body body = inbox.pollFirst();
@@ -349,7 +373,7 @@ public final class Agreement {
     }
 
     boolean acceptorIsBlank() {
-        return acceptor.isBlank();
+        return acceptor.isBlank() && recovery == null;
     }
 
     /// To this node, too: it hears it when everything before is done.
@@ -403,32 +427,63 @@ public final class Agreement {
         return switch (message.body()) {
             case Pull _ -> true;
             case Snapshot _ -> theirs != null && hasBegun(); // perhaps an earlier life wanted it
-            case Prepare _, Promise _, Accept _, Accepted _, Rejected _, Decided _, Entries _ ->
+            case Prepare _,
+                    Promise _,
+                    Accept _,
+                    Accepted _,
+                    Rejected _,
+                    Decided _,
+                    Entries _,
+                    Recover _,
+                    Probe _,
+                    Checkpoint _ ->
                     theirs != null && present != null;
         };
     }
 
     private void handle(Endpoint from, UUID sender, Body body) {
         switch (body) {
-            case Prepare(long epoch, Ballot ballot) -> onPrepare(from, sender, epoch, ballot);
+            case Prepare(long epoch, Ballot ballot) -> {
+                if (canVote(from, sender, epoch) && recovery == null) {
+                    onPrepare(from, sender, epoch, ballot);
+                }
+            }
+            case Recover(long epoch, Ballot ballot) -> {
+                // Answered during this node's own recovery too, or a cluster restored whole would
+                // never vote.
+                if (canVote(from, sender, epoch)) {
+                    onPrepare(from, sender, epoch, ballot);
+                }
+            }
             case Accept(Ballot ballot, LogEntry entry) -> onAccept(from, sender, ballot, entry);
-            case Promise promise -> proposer.onPromise(sender, promise);
+            case Promise promise -> {
+                proposer.onPromise(sender, promise);
+                if (recovery != null) {
+                    recovery.onPromise(sender, promise);
+                }
+            }
             case Accepted accepted -> proposer.onAccepted(sender, accepted);
-            case Rejected rejected -> proposer.onRejected(sender, rejected);
+            case Rejected rejected -> {
+                proposer.onRejected(sender, rejected);
+                if (recovery != null) {
+                    recovery.onRejected(rejected, nowNanos);
+                }
+            }
             case Decided(LogEntry entry) -> learn(entry);
             case Pull(long after) -> onPull(from, after);
             case Entries(List<LogEntry> entries) -> {
                 pulling = false;
                 entries.forEach(this::learn);
             }
-            case Snapshot(ByteBuffer bytes) -> onSnapshot(from, bytes);
+            case Snapshot(ByteBuffer bytes) -> onSnapshot(from, sender, bytes);
+            case Probe() -> send(from, new Checkpoint(epoch(), present().hash()));
+            case Checkpoint(long epoch, UUID hash) -> {
+                boolean _ = compare(from, sender, epoch, hash);
+            }
         }
     }
 
     private void onPrepare(Endpoint from, UUID sender, long epoch, Ballot ballot) {
-        if (!canVote(from, sender, epoch)) {
-            return;
-        }
         if (!rules.isAllowed(ballot, acceptor.promised())) {
             reject(from, sender, epoch, ballot);
             return;
@@ -443,7 +498,7 @@ public final class Agreement {
     }
 
     private void onAccept(Endpoint from, UUID sender, Ballot ballot, LogEntry entry) {
-        if (!canVote(from, sender, entry.epoch())) {
+        if (!canVote(from, sender, entry.epoch()) || recovery != null) {
             return;
         }
         if (!rules.isAllowed(ballot, acceptor.promised())) {
@@ -495,9 +550,10 @@ public final class Agreement {
     private void send(Endpoint to, Body body) {
         ClusterState present = state;
         UUID clusterId = present == null ? null : present.clusterId();
+        UUID hash = present == null ? null : present.hash();
         effects.add(
                 new AgreementEffect.Send(
-                        to, new AgreementMessage(clusterId, hostId, epoch(), body)));
+                        to, new AgreementMessage(clusterId, hostId, epoch(), hash, body)));
     }
 
     /// Once for each node.
@@ -505,6 +561,95 @@ public final class Agreement {
         if (warned.size() < ClusterCodec.NODES_MAX && warned.add(about)) {
             effects.add(new AgreementEffect.Warned(about, "Node " + about + " " + text));
         }
+    }
+
+    // ---- forks and restores
+
+    /// Whether the sender's log equals this one as far as that can be checked here. A sender that is ahead
+    /// checks the hash of the pull that follows.
+    private boolean hasSameLog(Endpoint from, AgreementMessage message) {
+        UUID theirs = message.hash();
+        if (theirs == null
+                || state == null
+                || compare(from, message.sender(), message.epoch(), theirs)) {
+            return true;
+        }
+        UUID own = hashAt(message.epoch());
+        if (own != null && !(message.body() instanceof Checkpoint)) {
+            send(from, new Checkpoint(message.epoch(), own));
+        }
+        return false;
+    }
+
+    /// @return false if this node's hash at that epoch is known and differs
+    private boolean compare(Endpoint from, UUID sender, long epoch, UUID theirs) {
+        UUID own = hashAt(epoch);
+        if (theirs.equals(own)) {
+            forks.onMatch(sender, epoch);
+        } else if (own != null) {
+            mismatch(from, sender, epoch);
+            return false;
+        }
+        return true;
+    }
+
+    private @Nullable UUID hashAt(long epoch) {
+        if (epoch >= epoch()) {
+            return epoch == epoch() ? present().hash() : null;
+        }
+        return tail.hashAt(epoch);
+    }
+
+    private void mismatch(Endpoint from, UUID sender, long epoch) {
+        if (forks.onMismatch(sender, from, epoch, nowNanos)) {
+            String text =
+                    "The metadata log of node %s differs from this node's at epoch %d; ignoring its metadata messages".formatted(from, epoch);
+            effects.add(new AgreementEffect.Warned(from, text));
+        }
+    }
+
+    private void judgeFork() {
+        String why = forks.reasonToStop(present(), nowNanos);
+        if (why != null) {
+            halt(why);
+            effects.add(new AgreementEffect.Forked(why));
+        } else if (forks.shouldProbe(nowNanos)) {
+            for (ClusterNode node : present().nodes().values()) {
+                if (!node.hostId().equals(hostId)) {
+                    tell(node, new Probe());
+                }
+            }
+        }
+    }
+
+    private void continueRecovery() {
+        VoteRecovery running = recovery;
+        if (running == null) {
+            return;
+        }
+        long next = epoch() + 1;
+        for (ClusterNode member : running.membersToAsk(present(), nowNanos)) {
+            tell(member, new Recover(next, running.ballot()));
+        }
+        if (!running.isComplete(present())) {
+            return;
+        }
+        recovery = null;
+        if (present().members().contains(hostId) && !present().isSoleMember(hostId)) {
+            Ballot before = acceptor.promised();
+            Ballot promised =
+                    before != null && before.compareTo(running.ballot()) > 0
+                            ? before
+                            : running.ballot();
+            Vote vote = running.vote(acceptor.vote());
+            if (vote != null) {
+                acceptor.accept(vote);
+                long _ = append(new AgreementRecord.Accepted(vote));
+            }
+            acceptor.promise(promised);
+            long _ = append(new AgreementRecord.Promised(next, promised));
+        }
+        afterForce.run(() -> effects.add(new AgreementEffect.Recovered()));
     }
 
     // ---- learning
@@ -528,7 +673,7 @@ public final class Agreement {
             long _ = append(new AgreementRecord.Decided(entry));
         }
         state = after;
-        tail.add(entry);
+        tail.add(entry, before.hash());
         acceptor.reset();
         entriesInFile++;
         if (after.featureLevel() != before.featureLevel()) {
@@ -540,7 +685,7 @@ public final class Agreement {
         proposer.onEntry(entry, after);
     }
 
-    private void onSnapshot(Endpoint from, ByteBuffer bytes) {
+    private void onSnapshot(Endpoint from, UUID sender, ByteBuffer bytes) {
         pulling = false;
         ClusterState snapshot;
         try {
@@ -553,7 +698,11 @@ public final class Agreement {
         if (own != null && !own.equals(snapshot.clusterId())) {
             warn(from, "sent the state of cluster " + snapshot.clusterId());
         } else if (snapshot.epoch() > epoch()) {
-            install(snapshot);
+            if (state != null && present().isContradictedBy(snapshot)) {
+                mismatch(from, sender, epoch());
+            } else {
+                install(snapshot);
+            }
         }
     }
 

@@ -8,25 +8,33 @@ import io.helenus.engine.cluster.LogEntry;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Accept;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Accepted;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Body;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Checkpoint;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Decided;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Entries;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Prepare;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Probe;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Promise;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Pull;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Recover;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Rejected;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Snapshot;
+import io.helenus.engine.messaging.MessagingVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// Messages to bytes and back, as the package's tables say. Stateless; any thread.
 public final class AgreementCodec {
-    public static final int VERSION = 1;
+    public static final int VERSION = 2;
     public static final int MESSAGE_BYTES_MAX = 80 << 20;
     public static final int ENTRIES_MAX = 1024;
 
     static final int STATE_BYTES_MAX = 72 << 20;
 
+    private static final int VERSION_WITHOUT_HASH = 1; // of internode version 2
+    private static final int KIND_MAX_WITHOUT_HASH = 9;
     private static final UUID NONE = new UUID(0, 0);
 
     static {
@@ -39,10 +47,37 @@ public final class AgreementCodec {
 
     private AgreementCodec() {}
 
+    /// Encodes a message for a peer of this release.
     public static byte[] encode(AgreementMessage message) {
+        return write(message, VERSION);
+    }
+
+    /// Encodes a message for a peer's [MessagingVersion]; null if that version has no such message.
+    public static byte @Nullable [] encode(AgreementMessage message, int messagingVersion) {
+        if (messagingVersion >= MessagingVersion.V3) {
+            return write(message, VERSION);
+        }
+        return switch (message.body()) {
+            case Probe _, Checkpoint _ -> null;
+            case Recover(long epoch, Ballot ballot) ->
+                    write(
+                            new AgreementMessage(
+                                    message.clusterId(),
+                                    message.sender(),
+                                    message.epoch(),
+                                    new Prepare(epoch, ballot)),
+                            VERSION_WITHOUT_HASH);
+            default -> write(message, VERSION_WITHOUT_HASH);
+        };
+    }
+
+    private static byte[] write(AgreementMessage message, int version) {
         UUID clusterId = message.clusterId();
-        ClusterOutput out = new ClusterOutput().u8(VERSION).u8(kind(message.body()));
+        ClusterOutput out = new ClusterOutput().u8(version).u8(kind(message.body()));
         out.uuid(clusterId == null ? NONE : clusterId).uuid(message.sender()).i64(message.epoch());
+        if (version > VERSION_WITHOUT_HASH) {
+            out.uuid(Objects.requireNonNullElse(message.hash(), NONE));
+        }
         switch (message.body()) {
             case Prepare(long epoch, Ballot ballot) -> ballot.write(out.i64(epoch));
             case Promise(long epoch, Ballot ballot, Vote vote) -> {
@@ -66,6 +101,9 @@ public final class AgreementCodec {
             case Pull(long after) -> out.i64(after);
             case Entries(List<LogEntry> entries) -> out.list(entries, ClusterOutput::entry);
             case Snapshot(ByteBuffer state) -> out.bytes(state);
+            case Recover(long epoch, Ballot ballot) -> ballot.write(out.i64(epoch));
+            case Probe() -> {}
+            case Checkpoint(long epoch, UUID hash) -> out.i64(epoch).uuid(hash);
         }
         return out.toBytes();
     }
@@ -82,6 +120,9 @@ public final class AgreementCodec {
             case Pull _ -> 7;
             case Entries _ -> 8;
             case Snapshot _ -> 9;
+            case Recover _ -> 10;
+            case Probe _ -> 11;
+            case Checkpoint _ -> 12;
         };
     }
 
@@ -92,7 +133,7 @@ public final class AgreementCodec {
         ClusterInput in = new ClusterInput(buffer);
         in.expectAtMost(MESSAGE_BYTES_MAX);
         int version = in.u8("the version");
-        if (version != VERSION) {
+        if (version < VERSION_WITHOUT_HASH || version > VERSION) {
             throw in.wrong("ends version %d, known here is %d".formatted(version, VERSION));
         }
         int kind = in.u8("the kind");
@@ -102,9 +143,18 @@ public final class AgreementCodec {
         if (epoch < 0) {
             throw in.wrong("ends the sender's epoch that is " + epoch);
         }
+        UUID hash = version > VERSION_WITHOUT_HASH ? in.uuid("the sender's hash") : NONE;
+        if (version == VERSION_WITHOUT_HASH && kind > KIND_MAX_WITHOUT_HASH) {
+            throw in.wrong("ends kind %d, which version %d does not have".formatted(kind, version));
+        }
         Body body = body(in, kind);
         in.expectEnd();
-        return new AgreementMessage(clusterId.equals(NONE) ? null : clusterId, sender, epoch, body);
+        return new AgreementMessage(
+                clusterId.equals(NONE) ? null : clusterId,
+                sender,
+                epoch,
+                hash.equals(NONE) ? null : hash,
+                body);
     }
 
     private static Body body(ClusterInput in, int kind) {
@@ -133,7 +183,10 @@ public final class AgreementCodec {
                 yield new Entries(entries);
             }
             case 9 -> new Snapshot(in.bytes("a state", STATE_BYTES_MAX));
-            default -> throw in.wrong("ends kind %d, known are 1 to 9".formatted(kind));
+            case 10 -> new Recover(in.i64("an epoch"), Ballot.read(in));
+            case 11 -> new Probe();
+            case 12 -> new Checkpoint(in.i64("an epoch"), in.uuid("a hash"));
+            default -> throw in.wrong("ends kind %d, known are 1 to 12".formatted(kind));
         };
     }
 }

@@ -38,6 +38,12 @@ public sealed interface AgreementEffect {
     /// has to be restarted.
     record Halted(String why) implements AgreementEffect {}
 
+    /// This node's log has forked from that of others, and it must stop serving. Follows [Halted].
+    record Forked(String why) implements AgreementEffect {}
+
+    /// A restored node has rebuilt its votes, and they are durable.
+    record Recovered() implements AgreementEffect {}
+
     /// For the log.
     record Warned(Endpoint about, String text) implements AgreementEffect {}
 }

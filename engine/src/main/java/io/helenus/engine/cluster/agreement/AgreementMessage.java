@@ -13,8 +13,18 @@ import org.jspecify.annotations.Nullable;
 /// @param clusterId null if the sender knows none yet
 /// @param sender its host id
 /// @param epoch that the sender is at, 0 if it has no state
+/// @param hash of the sender's log at that epoch; null if it has no state or runs internode version 2
 public record AgreementMessage(
-        @Nullable UUID clusterId, UUID sender, long epoch, AgreementMessage.Body body) {
+        @Nullable UUID clusterId,
+        UUID sender,
+        long epoch,
+        @Nullable UUID hash,
+        AgreementMessage.Body body) {
+    /// A message without a hash.
+    public AgreementMessage(@Nullable UUID clusterId, UUID sender, long epoch, Body body) {
+        this(clusterId, sender, epoch, null, body);
+    }
+
     /// What is said.
     public sealed interface Body {}
 
@@ -39,6 +49,15 @@ public record AgreementMessage(
     }
 
     record Snapshot(ByteBuffer state) implements Body {}
+
+    /// A [Prepare] of a restored node, which other restored nodes answer too.
+    record Recover(long epoch, Ballot ballot) implements Body {}
+
+    /// Asks for a [Checkpoint].
+    record Probe() implements Body {}
+
+    /// The hash of the sender's log at an epoch.
+    record Checkpoint(long epoch, UUID hash) implements Body {}
 
     /// The feature level that a node must support to parse the entries in this message.
     public int raisedFeatureLevel() {

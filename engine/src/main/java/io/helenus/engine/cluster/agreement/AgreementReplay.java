@@ -104,7 +104,7 @@ final class AgreementReplay {
             throw new ClusterFormatException(
                     0, "begins %s that does not apply: %s".formatted(entry, e.getMessage()), e);
         }
-        tail.add(entry);
+        tail.add(entry, before.hash());
         acceptor.reset();
         entries++;
     }

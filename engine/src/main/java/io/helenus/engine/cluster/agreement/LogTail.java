@@ -5,21 +5,36 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// The latest entries, for others that are a little behind.
 final class LogTail {
-    private final Deque<LogEntry> entries = new ArrayDeque<>(); // epochs without a gap
+    private record Kept(LogEntry entry, UUID hashBefore) {}
+
+    private final Deque<Kept> entries = new ArrayDeque<>(); // epochs without a gap
     private final AgreementSettings settings;
 
     LogTail(AgreementSettings settings) {
         this.settings = settings;
     }
 
-    void add(LogEntry entry) {
-        entries.addLast(entry);
+    /// @param hashBefore of the state that the entry was applied to
+    void add(LogEntry entry, UUID hashBefore) {
+        entries.addLast(new Kept(entry, hashBefore));
         if (entries.size() > settings.entriesKept()) {
             entries.removeFirst();
         }
+    }
+
+    /// The log's hash at an epoch before the latest one; null if the entry after it is not kept.
+    @Nullable UUID hashAt(long epoch) {
+        for (Kept kept : entries.reversed()) {
+            if (kept.entry.epoch() == epoch + 1) {
+                return kept.hashBefore;
+            }
+        }
+        return null;
     }
 
     void clear() {
@@ -29,12 +44,13 @@ final class LogTail {
     /// As many of those after an epoch as one message has; empty if the first of them is not here.
     List<LogEntry> after(long epoch) {
         List<LogEntry> found = new ArrayList<>();
-        LogEntry first = entries.peekFirst();
-        if (first == null || first.epoch() > epoch + 1) {
+        Kept first = entries.peekFirst();
+        if (first == null || first.entry.epoch() > epoch + 1) {
             return found;
         }
         int bytes = 0;
-        for (LogEntry entry : entries) {
+        for (Kept kept : entries) {
+            LogEntry entry = kept.entry;
             if (entry.epoch() <= epoch) {
                 continue;
             }

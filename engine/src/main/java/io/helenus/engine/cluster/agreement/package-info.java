@@ -44,6 +44,15 @@
 /// lacks, or a snapshot of the state if the other has these no more. Deciders tell everybody, gossip
 /// carries epochs too, and now and then each node asks a random other one.
 ///
+/// **Forks.** Each message carries the hash of its sender's log, which chains all entries. A node that finds
+/// another hash at an epoch that it still has ignores the message, and `ForkDetector` decides which side must
+/// stop. A snapshot is checked against the ids of the latest 512 proposals instead, so a node that is further
+/// behind adopts it unchecked. Peers of internode version 2 send no hash.
+///
+/// **Restores.** Paxos requires that an acceptor never forgets. A node whose log is from a copy therefore
+/// abstains until `VoteRecovery` has rebuilt its vote from all other members. This assumes that no attempt
+/// that the node answered before its restore is still running; attempts last seconds.
+///
 /// **On disk.** Records are appended in order to one file and forced. From time to time the file is
 /// written anew, as a snapshot and what the acceptor holds. A decided entry is forced before
 /// [io.helenus.engine.cluster.agreement.AgreementEffect.Applied] says so. If an entry cannot be applied,
@@ -63,11 +72,12 @@
 ///
 /// | field      | bytes | meaning                                                               |
 /// |------------|------:|-----------------------------------------------------------------------|
-/// | version    |     1 | 1; another is refused                                                 |
+/// | version    |     1 | 2; 1 for a peer of internode version 2, without kinds 10 to 12        |
 /// | kind       |     1 | one of the following                                                  |
 /// | cluster id |    16 | zeros while the sender knows none                                     |
 /// | sender     |    16 | its host id                                                           |
 /// | epoch      |     8 | that the sender is at, 0 if it has no state                           |
+/// | hash       |    16 | of its log at that epoch, zeros if it has no state; not in version 1  |
 /// | body       |   ... | nothing may be left after it                                          |
 ///
 /// | kind | name     | body                                                                       |
@@ -81,6 +91,9 @@
 /// |    7 | PULL     | i64 epoch after which entries are wanted                                   |
 /// |    8 | ENTRIES  | list of entry, with epochs one after the other                             |
 /// |    9 | SNAPSHOT | bytes state                                                                |
+/// |   10 | RECOVER  | as PREPARE, which it is sent as in version 1                               |
+/// |   11 | PROBE    |                                                                            |
+/// |   12 | CHECKPOINT | i64 epoch · u128 hash                                                    |
 ///
 /// # Records
 ///

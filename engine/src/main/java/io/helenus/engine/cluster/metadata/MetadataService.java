@@ -40,6 +40,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -71,6 +72,7 @@ public final class MetadataService implements ClusterMetadata {
     private volatile long appliedEpoch;
     private volatile @Nullable String halted;
     private volatile @Nullable Network network;
+    private volatile Consumer<String> onFork = _ -> {};
 
     // Of the owner.
     private final MetadataLog log;
@@ -78,6 +80,7 @@ public final class MetadataService implements ClusterMetadata {
     private final NavigableMap<UUID, CompletableFuture<Outcome>> proposals = new TreeMap<>();
     private final PendingRecords pending;
     private final TreeSet<Endpoint> warned = new TreeSet<>();
+    private Runnable onRecovered = () -> {};
     private boolean writesAgain;
     private long durableEpoch;
     private boolean wakes;
@@ -167,6 +170,22 @@ public final class MetadataService implements ClusterMetadata {
         appliedEpoch = durableEpoch;
         post(() -> run(List::of)); // wakes it up from now on
         upgrade.check();
+    }
+
+    /// Declares, after [#restore] and before [#connect], that the log is from a copy. The node does not vote
+    /// until it has rebuilt its votes from the other members.
+    ///
+    /// @param recovered runs on the applier once that is durable
+    public void recoverVotes(Runnable recovered) {
+        post(() -> {
+            onRecovered = recovered;
+            run(() -> agreement.recoverVotes(now()));
+        });
+    }
+
+    /// Sets what stops the node when its log has forked from that of the others. It must not block.
+    public void whenForked(Consumer<String> stop) {
+        onFork = stop;
     }
 
     /// What an earlier process had not done of what follows from its changes is done now.
@@ -537,6 +556,8 @@ public final class MetadataService implements ClusterMetadata {
                     halted = why;
                     LOG.error("This node takes no part in agreeing on metadata any more: {}", why);
                 }
+                case AgreementEffect.Forked(String why) -> onFork.accept(why);
+                case AgreementEffect.Recovered() -> toApplier(onRecovered);
                 case AgreementEffect.Warned(_, String text) -> LOG.warn("{}", text);
             }
         }
@@ -555,8 +576,10 @@ public final class MetadataService implements ClusterMetadata {
         // The transport drops it rather than deliver it to a release that cannot parse it.
         int level = Math.max(latestFeatureLevel(), message.raisedFeatureLevel());
         int version = Math.max(known.messenger.versionOf(to), FeatureLevel.messagingVersion(level));
-        byte[] bytes = AgreementCodec.encode(message);
-        known.messenger.send(to, Verb.METADATA, version, ByteBuffer.wrap(bytes));
+        byte[] bytes = AgreementCodec.encode(message, version);
+        if (bytes != null) {
+            known.messenger.send(to, Verb.METADATA, version, ByteBuffer.wrap(bytes));
+        }
     }
 
     private int latestFeatureLevel() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.helenus.engine.cluster.ClusterFormatException;
 import io.helenus.engine.cluster.LogEntry;
+import io.helenus.engine.messaging.MessagingVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -59,6 +60,9 @@ final class AgreementCodecPropertyTest {
                                 .as(AgreementMessage.Rejected::new),
                         entries().map(AgreementMessage.Decided::new),
                         epochs.map(AgreementMessage.Pull::new),
+                        Combinators.combine(epochs, ballots()).as(AgreementMessage.Recover::new),
+                        Arbitraries.just(new AgreementMessage.Probe()),
+                        Combinators.combine(epochs, uuids()).as(AgreementMessage.Checkpoint::new),
                         Combinators.combine(entries(), Arbitraries.integers().between(0, 5))
                                 .as(AgreementCodecPropertyTest::run),
                         Arbitraries.bytes()
@@ -70,6 +74,7 @@ final class AgreementCodecPropertyTest {
                         uuids().filter(id -> !id.equals(new UUID(0, 0))).injectNull(0.1),
                         uuids(),
                         epochs,
+                        uuids().filter(id -> !id.equals(new UUID(0, 0))).injectNull(0.1),
                         bodies)
                 .as(AgreementMessage::new);
     }
@@ -117,7 +122,8 @@ final class AgreementCodecPropertyTest {
     private static void decodeOrRefuse(byte[] bytes) {
         try {
             AgreementMessage decoded = AgreementCodec.decode(ByteBuffer.wrap(bytes));
-            assertThat(AgreementCodec.encode(decoded)).isEqualTo(bytes);
+            int version = bytes[0] == 1 ? MessagingVersion.V2 : MessagingVersion.V3;
+            assertThat(AgreementCodec.encode(decoded, version)).isEqualTo(bytes);
         } catch (ClusterFormatException e) {
             assertThat(e).hasMessageStartingWith("Not cluster metadata: at byte ");
         }
@@ -184,6 +190,7 @@ final class AgreementCodecPropertyTest {
                         + "000000000000000e000000000000000f" // proposal
                         + "00000000000000100000000000000011" // proposer
                         + "000000020107"; // transformation
-        assertThat(AgreementCodec.encode(message)).isEqualTo(HexFormat.of().parseHex(hex));
+        assertThat(AgreementCodec.encode(message, MessagingVersion.V2))
+                .isEqualTo(HexFormat.of().parseHex(hex));
     }
 }

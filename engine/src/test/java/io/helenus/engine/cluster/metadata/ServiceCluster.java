@@ -14,6 +14,7 @@ import io.helenus.engine.metadatalog.MetadataHistory;
 import io.helenus.engine.metadatalog.MetadataLog;
 import io.helenus.engine.metadatalog.NioMetadataFiles;
 import io.helenus.engine.metadatalog.NodeIdentity;
+import io.helenus.engine.metadatalog.RestoreDetector;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -155,13 +156,16 @@ final class ServiceCluster implements AutoCloseable {
         /// The internode version that its connections negotiate.
         int version = MessagingVersion.CURRENT;
 
+        /// Why it was told to stop serving.
+        @Nullable String forked;
+
         private @Nullable Receiver receiver;
 
         Member(int number) throws IOException {
             endpoint = ClusterFixture.endpoint(number);
             disk = new Disk(directory.resolve(String.valueOf(number)));
             log = MetadataLog.open(disk, new Random(number));
-            var _ = new MetadataHistory(log, List.of());
+            MetadataHistory history = new MetadataHistory(log, List.of());
             service =
                     new MetadataService(
                             log,
@@ -174,7 +178,7 @@ final class ServiceCluster implements AutoCloseable {
                                     task -> after(0, task),
                                     ServiceCluster.this::after,
                                     () -> nanos,
-                                    new Random(number)));
+                                    new Random(number + 31 * order)));
             messenger =
                     new Messenger(
                             this,
@@ -182,6 +186,16 @@ final class ServiceCluster implements AutoCloseable {
                             ServiceCluster.this::after,
                             service::epoch,
                             new Random(number));
+            service.whenForked(why -> forked = why);
+            RestoreGuard guard =
+                    new RestoreGuard(
+                            new RestoreDetector(directory.resolve(String.valueOf(number)), disk),
+                            service);
+            if (!history.agreed().isEmpty()) {
+                service.restore(history);
+                guard.check();
+            }
+            service.addListener(guard);
             service.connect(messenger, other -> !down.contains(other));
             messenger.start();
         }
@@ -223,6 +237,13 @@ final class ServiceCluster implements AutoCloseable {
         Member member = new Member(number);
         members.put(member.endpoint, member);
         return member;
+    }
+
+    /// Ends a node; [#add] starts it again from its directory.
+    void stop(Member member) throws IOException {
+        var _ = await(member.service.close());
+        members.remove(member.endpoint);
+        member.log.close();
     }
 
     /// A cluster of one.

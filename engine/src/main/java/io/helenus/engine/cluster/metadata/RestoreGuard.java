@@ -1,0 +1,65 @@
+package io.helenus.engine.cluster.metadata;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.metadatalog.RestoreDetector;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps a node that was restored from a copy of its directory from voting as if it had forgotten nothing.
+/// [#check] runs at start; from then on this listens on the applier.
+public final class RestoreGuard implements ClusterListener {
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreGuard.class);
+
+    private final RestoreDetector detector;
+    private final MetadataService service;
+
+    public RestoreGuard(RestoreDetector detector, MetadataService service) {
+        this.detector = detector;
+        this.service = service;
+    }
+
+    /// Call after the service has restored its log, and before it is connected.
+    public void check() throws IOException {
+        ClusterState state = service.state();
+        if (state.nodes().size() == 1) {
+            return; // nobody else relies on its votes
+        }
+        if (detector.isRestored(state.epoch())) {
+            LOG.warn(
+                    "The data directory was restored, copied or had its file attributes changed, so this node may"
+                            + " have forgotten metadata votes. It does not vote until all other metadata members"
+                            + " have responded; {} exists until then (see BACKUP.md)",
+                    detector.describeMarker());
+            service.recoverVotes(this::recovered);
+        }
+        changed(null, state);
+    }
+
+    private void recovered() {
+        try {
+            detector.recovered();
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot delete {}; the next start repeats the recovery",
+                    detector.describeMarker(),
+                    e);
+        }
+        LOG.info("This node has recovered its metadata votes at epoch {}", service.epoch());
+    }
+
+    @Override
+    public void changed(@Nullable ClusterState before, ClusterState after) {
+        if (after.nodes().size() == 1) {
+            return;
+        }
+        try {
+            detector.stamp(after.epoch());
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot stamp the metadata directory; the next start may treat it as restored",
+                    e);
+        }
+    }
+}
