@@ -603,7 +603,8 @@ public final class Agreement {
     private void mismatch(Endpoint from, UUID sender, long epoch) {
         if (forks.onMismatch(sender, from, epoch, nowNanos)) {
             String text =
-                    "The metadata log of node %s differs from this node's at epoch %d; ignoring its metadata messages".formatted(from, epoch);
+                    "The metadata log of node %s differs from this node's at epoch %d; ignoring its metadata messages"
+                            .formatted(from, epoch);
             effects.add(new AgreementEffect.Warned(from, text));
         }
     }
