@@ -1,173 +1,170 @@
-# Settings of a Helenus node.
+# Configuration of a Helenus node.
 #
-# Every setting is here, with its default, commented out: take the "# " away to change one. Names are
-# Cassandra's where they mean the same. The command line wins: helenus server --set name=value.
-# An unknown name or a value outside its limits ends the start with an error that names it.
+# Every setting is listed with its default, commented out: remove the "# " to change it. Names are
+# Cassandra's where the meaning is the same. helenus server --set name=value overrides this file.
+# An unknown name or an out-of-range value fails startup with an error that names it.
 # Sizes: 512KiB, 32MiB, 8GiB. Durations: 500us, 10ms, 10s, 5m, 2h, 1d.
 
-## The node and its place
+## Cluster and topology
 
-# Told to clients, and what keeps clusters apart.
+# Reported to clients. Nodes with different cluster names do not join each other.
 # cluster_name: Helenus
 
-# Where the node is; replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 1} counts on it.
+# The node's location, as used in replication = {'class': 'NetworkTopologyStrategy', 'datacenter1': 1}.
 # data_center: datacenter1
 # rack: rack1
 
-# How a node knows where it is; others learn it from the node. SimpleSnitch: all are in datacenter1, rack1.
-# GossipingPropertyFileSnitch: where the two above say, or where they are not set, where the lines dc=NAME
-# and rack=NAME of a file cassandra-rackdc.properties beside this one say. Default: the first if the node is
-# in datacenter1, rack1, else the second. There are no others.
+# How the node determines its own location; its peers learn it from the node. SimpleSnitch: datacenter1,
+# rack1. GossipingPropertyFileSnitch: the two settings above or, if they are unset, the lines dc=NAME and
+# rack=NAME of cassandra-rackdc.properties next to this file. No other snitch exists. Default: SimpleSnitch
+# if the node is in datacenter1, rack1, otherwise GossipingPropertyFileSnitch.
 # endpoint_snitch: SimpleSnitch
 
-# How many tokens of the ring the node takes at its first start, and which; chosen at random if none
-# are given. Later starts keep what the node has.
+# The number of tokens (vnodes) that the node takes at its first start, and optionally the tokens
+# themselves; otherwise they are chosen automatically. Later starts keep the node's tokens.
 # num_tokens: 16
 # initial_token: []
 
-## Files
+## Storage and durability
 
-# The node's own directory, as a list of one. Tables are in "data" below it.
+# The node's data directory, as a list with one element. SSTables are in its subdirectory "data".
 # data_file_directories: [~/.helenus/data]
 
-# The commit log. Default: "commitlog" in the node's directory. Another disk keeps it from competing
-# with flushes.
+# Default: "commitlog" in the data directory. On a separate disk, the commit log does not compete with
+# flushes.
 # commitlog_directory: ~/.helenus/data/commitlog
 
-# When a write is acknowledged. periodic: at once, and forced to disk every commitlog_sync_period: a
-# crash of the process loses nothing, a loss of power at most that time. group: after it was forced,
-# together with the others of commitlog_sync_group_window. batch: after it was forced, at once.
+# When a write is acknowledged. periodic: immediately; the log is fsynced every commitlog_sync_period, so
+# a process crash loses nothing and a power loss at most that period. group: after an fsync shared by the
+# writes of one commitlog_sync_group_window. batch: after an immediate fsync.
 # commitlog_sync: periodic
 # commitlog_sync_period: 10s
 # commitlog_sync_group_window: 1ms
 
-# Size of each file of the log; a write may be half as large.
+# Size of a commit log segment. One mutation can be at most half as large.
 # commitlog_segment_size: 32MiB
 
-# Above this the oldest unflushed tables are flushed, so that their part of the log can go.
+# Above this size, the tables with the oldest unflushed writes are flushed to free their segments.
 # commitlog_total_space: 8GiB
 
-# How the log is written. mapped: Chronicle Bytes. memory_segment: java.lang.foreign, which needs no
-# JVM flags, and stands in for mapped on systems other than Linux. channel: plain writes, slower.
+# How segments are written. mapped: Chronicle Bytes. memory_segment: java.lang.foreign, which needs no
+# JVM flags and replaces mapped on systems other than Linux. channel: plain file writes, which are slower.
 # commitlog_access: mapped
 
-# Start although the log is missing, damaged before its last forced byte, or partly of a later version,
-# without what cannot be read. Each damaged file is named in the node's log, and kept with the ending
-# .damaged.
+# Start even if the commit log is missing, corrupt before its last synced byte, or partly of a newer
+# version. Unreadable writes are lost. Each corrupt segment is logged and kept with the suffix .damaged.
 # commitlog_ignore_replay_errors: false
 
-# Keep what DROP and TRUNCATE take away as a snapshot, until helenus node clearsnapshot deletes it.
+# Take a snapshot before DROP and TRUNCATE. helenus node clearsnapshot deletes it.
 # auto_snapshot: true
 
-# How long such a snapshot is kept; then it is deleted. 0s is for ever.
+# How long automatic snapshots are kept; 0s keeps them forever.
 # auto_snapshot_ttl: 0s
 
-# Keep files that bring new data, flushed or taken in, also as hard links in the tables' backups
-# directories; nothing deletes them there.
+# Hard-link every flushed or imported SSTable into the table's backups directory. The node never deletes
+# these links.
 # incremental_backups: false
 
-# What happens when files cannot be read or written. stop: clients are no longer served, helenus node
-# still answers. stop_paranoid: the same for a single damaged file, and no start with one. die: the
-# process ends. best_effort, ignore: only what needs the files fails, as a damaged file does with stop.
+# The reaction to a disk error. stop: stop serving clients; helenus node still works. stop_paranoid: also
+# stop for a single corrupt SSTable, and refuse to start with one. die: exit the process. best_effort and
+# ignore: fail only the requests that need the affected files, as stop does for a corrupt SSTable.
 # disk_failure_policy: stop
 
-# What happens when the commit log cannot be written. stop: clients are no longer served. stop_commit:
-# all writes are refused, reads go on. die: the process ends. ignore: only durable writes fail.
+# The reaction to a commit log write error. stop: stop serving clients. stop_commit: reject all writes but
+# serve reads. die: exit the process. ignore: fail only durable writes.
 # commit_failure_policy: stop
 
-# Writes are refused while less than this is free where data or the commit log lie; reads go on, and
-# writes too as soon as there is room. What is unflushed is flushed before, while there is room for it. 0 is
-# no limit.
+# Writes are rejected while the data or commit log disk has less free space than this, and resume when
+# space is freed. Reads continue. Memtables are flushed early, while they still fit. 0 disables the check.
 # min_free_space_per_drive: 50MiB
 
-## Memory. One budget, on the heap of the JVM; raise -Xmx (conf/jvm.options) together with it.
+## Memory. There is one budget, on the JVM heap; raise -Xmx (conf/jvm.options) together with it.
 
-# Default: three quarters of -Xmx. The four below are parts of it.
+# Default: three quarters of -Xmx. The next four settings are parts of it.
 # memory_total: 768MiB
 
-# Unflushed writes. Default: a third of memory_total. A flush begins at half of it.
+# Memtables. Default: a third of memory_total. Flushing starts when half of it is used.
 # memtable_space: 256MiB
 
-# Blocks of SSTables. Default: a third of memory_total. Scans read past it, and have an eighth as much to
-# read ahead. Up to three quarters of it are lent to searches for the nearest vectors, while there are some.
+# The SSTable block cache. Default: a third of memory_total. Scans bypass it, and get an eighth of its
+# size for read-ahead. Vector search can borrow up to three quarters of it.
 # block_cache_size: 256MiB
 
-# Requests that were read and not answered yet. Default: a twelfth of memory_total. A client above it
-# is not read from.
+# Client requests in flight. Default: a twelfth of memory_total. Above it the node applies backpressure:
+# it stops reading from clients.
 # native_transport_max_request_data_in_flight: 64MiB
 
-# Results that are being made, or that no client has taken yet. Default: a twelfth of memory_total. The more
-# of it is in use, the earlier pages end (at 8MiB with none, never before 64KiB); above it, reads wait. One
-# client has at most half of it. So has an answer without pages: a larger one is refused, and one that finds
-# no room within 5 seconds, too.
+# Results that are being built or sent. Default: a twelfth of memory_total. Pages shrink from 8MiB to
+# 64KiB as it fills, and reads wait when it is full. One client can use at most half of it. An unpaged
+# result fails if it needs more than half, or if it cannot get its memory within 5 seconds.
 # native_transport_max_result_data_in_flight: 64MiB
 
-# Prepared statements that are kept; the least recently used goes first.
+# Size of the prepared statement cache, which evicts the least recently used statement.
 # prepared_statements_max: 10000
 
 ## Network
 
-# The address of the node for other nodes and for bulk loads, and its port; 0 does not listen.
+# The address and port for internode messages and bulk loads. Port 0 disables the listener.
 # listen_address: 127.0.0.1
 # storage_port: 7000
 
-# Where other nodes reach this one, if that is another address than listen_address: of the machine of a
-# container, or of a router. Has to be set where listen_address is 0.0.0.0. Seeds are given by these addresses.
+# The address at which other nodes reach this one, if it differs from listen_address, as behind NAT or in
+# a container. Required if listen_address is 0.0.0.0. Seeds are identified by this address.
 # broadcast_address: 127.0.0.1
 
-# Nodes of the cluster that a new node joins; by address, with :port where that is not storage_port. Give all
-# nodes the same ones. Without any, the node makes a cluster of its own at its first start; if all of them are
-# new, the one with the lowest address makes it when all have answered. A node stays in its cluster for good:
-# one that was alone before is refused by others.
+# Contact points through which a new node joins the cluster; add :port if it is not storage_port. Use the
+# same list on all nodes. A node without seeds creates its own cluster at its first start. If all seeds
+# are new, the one with the lowest address creates the cluster once all have responded. A node belongs to
+# its cluster permanently: a node that has run alone cannot join another cluster.
 # seeds: []
 
-# How sure a node has to be that a silent one is down, from 5 (at once, but perhaps wrong) to 16. Raise it
-# where networks or neighbours make nodes stand still for seconds.
+# The failure detector's threshold for marking a node down, from 5 (fast, with more false positives) to
+# 16. Raise it if network or host pauses last for seconds.
 # phi_convict_threshold: 8
 
-# The native protocol, for clients. Default of rpc_address: listen_address. Port 0 takes a free one.
+# The native protocol server for clients. rpc_address defaults to listen_address. Port 0 picks a free port.
 # start_native_transport: true
 # rpc_address: 127.0.0.1
 # native_transport_port: 9042
 
-# Where clients are told to connect. Default: rpc_address, or broadcast_address where that is 0.0.0.0.
+# The address advertised to drivers. Default: rpc_address, or broadcast_address if that is 0.0.0.0.
 # broadcast_rpc_address: 127.0.0.1
 
-# The largest request; a larger one is refused, and its connection lives on. At most (and on a small
-# heap by default) native_transport_max_request_data_in_flight.
+# Larger requests are rejected, and their connection stays open. Cannot exceed
+# native_transport_max_request_data_in_flight, which is also the default on a small heap.
 # native_transport_max_frame_size: 16MiB
 
-# Connections at a time; more are closed at once. -1 is no limit.
+# Client connections above this number are closed immediately; -1 is unlimited.
 # native_transport_max_concurrent_connections: -1
 
-# What one connection may have unanswered. A client above it is not read from.
+# Requests in flight per connection. Above either limit the node stops reading from that connection.
 # native_transport_max_requests_per_connection: 32768
 # native_transport_max_request_data_in_flight_per_connection: 8MiB
 
-# A client that takes none of its answers for so long, or says nothing at all after it has connected, is
-# cut off; so is one that asks for nothing for the idle time. 0s is never.
+# A connection is closed after the stalled timeout if the client reads no responses, or sends nothing
+# after connecting. It is closed after the idle timeout if it sends no requests. 0s disables a timeout.
 # native_transport_stalled_timeout: 1m
 # native_transport_idle_timeout: 0s
 
-# How sockets of clients and of other nodes are driven: auto, epoll, io_uring or nio; and by how many
-# threads, by default one for each processor.
+# The I/O transport for client and internode sockets (auto, epoll, io_uring or nio), and the number of
+# event loop threads, by default one per processor.
 # native_transport_io: auto
 # native_transport_event_loops: 2
 
 ## Administration
 
-# The port for helenus node (nodetool): HTTP and JSON, without passwords, so keep it to this machine.
-# Default of admin_address: listen_address if that is a loopback address, else 127.0.0.1. Port 0 takes
-# a free one, which is the default where native_transport_port is 0.
+# The HTTP admin API, used by helenus node (nodetool). It has no authentication, so keep it on loopback.
+# admin_address defaults to listen_address if that is a loopback address, otherwise to 127.0.0.1. Port 0
+# picks a free port, and is the default if native_transport_port is 0.
 # start_admin: true
 # admin_address: 127.0.0.1
 # admin_port: 7199
 
-## Requests to other nodes
+## Timeouts
 
-# How long a request waits for the replicas that its consistency level wants; then its client gets the error
-# that says how many have answered. Reads of partitions that are named, and of others; writes; additions to
-# counters; taking part in the decision on a conditional write; TRUNCATE.
+# How long the coordinator waits for the replicas that the consistency level requires, before it returns a
+# timeout error. In order: partition reads, range reads, writes, counter updates, contention between
+# lightweight transactions, TRUNCATE.
 # read_request_timeout: 5s
 # range_request_timeout: 10s
 # write_request_timeout: 2s
@@ -175,98 +172,97 @@
 # cas_contention_timeout: 1800ms
 # truncate_request_timeout: 1m
 
-# All others: a change of the schema is answered after four fifths of it, before a driver gives up.
+# All other requests. A schema change returns within four fifths of it, before the driver times out.
 # request_timeout: 10s
 
 ## Hinted handoff
 
-# Keep what a replica does not take, because it is away or late, and give it to it when it is back; not for
-# the nodes of these data centres.
+# Store a hint for each write that a replica misses, and replay it when the replica is back. No hints are
+# stored for nodes in the listed data centres.
 # hinted_handoff_enabled: true
 # hinted_handoff_disabled_datacenters: []
 
-# A node that has been away for longer gets no new hints: repair it when it is back.
+# A node that is down for longer gets no more hints, and needs a repair when it is back.
 # max_hint_window: 3h
 
-# What may be delivered to a node in a second, shared among the others that deliver to it, too; 0 is no limit.
-# And how many nodes get theirs at the same time.
+# The replay rate per second to one node, shared by all nodes that replay to it (0 is unlimited), and the
+# number of nodes that this node replays to concurrently.
 # hinted_handoff_throttle: 1MiB
 # max_hints_delivery_threads: 2
 
-# Where they lie. Default: "hints" in the node's directory. min_free_space_per_drive counts here, too.
+# Default: "hints" in the data directory. min_free_space_per_drive also applies to this disk.
 # hints_directory: ~/.helenus/data/hints
 
-# How often hints are forced to disk: a loss of power costs those of this time, a crash of the process none
-# that were written.
+# How often hint files are fsynced. A power loss can lose the hints of this period. A process crash loses
+# none that were written to their file.
 # hints_flush_period: 10s
 
-# Size of each file, and of all for one node; 0 is no limit.
+# The size of one hint file, and of all hints for one node (0 is unlimited).
 # max_hints_file_size: 128MiB
 # max_hints_size_per_host: 0
 
-# Delete a file as soon as all in it is too old to be delivered, within an hour. Otherwise that happens when
-# the node is back, or has left the cluster.
+# Delete a hint file within an hour after all its hints have expired. Otherwise it is deleted when the
+# node is back or has left the cluster.
 # auto_hints_cleanup_enabled: false
 
-# none, or LZ4Compressor: each hint by itself, which pays for rows of some hundred bytes.
+# none or LZ4Compressor. Hints are compressed one by one, which pays off from a few hundred bytes per row.
 # hints_compression: none
 
-## Reads
+## Queries
 
-# Reads that may wait for a disk at a time, and how many more may wait for their turn. What is in
-# memory needs neither.
+# Reader threads for reads that need disk I/O, and the length of their queue. Reads served from memory use
+# neither.
 # concurrent_reads: 16
 # concurrent_reads_queue: 4096
 
-# Tombstones that a read may scan (a page of a statement, or one partition of an IN): above the first,
-# its client and the log are warned; above the second, it fails. Cells that are deleted or have expired,
-# deleted rows and bounds of deleted ranges count, until gc_grace_seconds have passed.
+# Tombstones scanned per page, or per partition of an IN query. Above the first threshold the node logs a
+# warning and sends it to the client; above the second the read fails. Deleted and expired cells, row
+# tombstones and range tombstone bounds count until gc_grace_seconds has passed.
 # tombstone_warn_threshold: 1000
 # tombstone_failure_threshold: 100000
 
-# The same for the bytes of the rows that a read scans, and for those of the values that it returns.
-# 0 is no limit.
+# The same for the bytes that a read scans (local) and returns (coordinator). 0 disables a threshold.
 # local_read_size_warn_threshold: 0
 # local_read_size_fail_threshold: 0
 # coordinator_read_size_warn_threshold: 0
 # coordinator_read_size_fail_threshold: 0
 
-# A batch that writes to several partitions: above the first size its client is warned, above the second it
-# is refused. Sizes are counted as Cassandra counts them, about 20 bytes more per value than it has.
+# A multi-partition batch causes a warning above the first size and is rejected above the second. Sizes are
+# computed as in Cassandra, with about 20 bytes of overhead per value.
 # batch_size_warn_threshold: 5KiB
 # batch_size_fail_threshold: 50KiB
 
-# Partitions of a batch that is not logged, above which its client is warned.
+# An unlogged batch with more partitions causes a warning.
 # unlogged_batch_across_partitions_warn_threshold: 10
 
-# Statements that take longer are told in the log, with their client, the time and the rows: at most 20 lines a
-# minute, the slowest first. Of writes the constants are left out. 0s tells none.
+# Slower statements are logged with their client, duration and row count: at most 20 per minute, slowest
+# first. Literals in writes are omitted. 0s disables the slow query log.
 # slow_query_log_timeout: 500ms
 
-# Whether clients may define functions and aggregates in Java, and call them. What a function can do is limited to
-# computing, but it costs the node's time: a call that takes longer than the first duration is warned of, one that takes
-# longer than the second is ended.
+# Allow clients to define and call Java functions and aggregates. Functions are sandboxed, but use the
+# node's CPU: a call causes a warning after the first timeout and is aborted after the second.
 # user_defined_functions_enabled: false
 # user_defined_functions_warn_timeout: 500ms
 # user_defined_functions_fail_timeout: 1500ms
 
-# Whether clients may create materialized views. Those that are there are kept up to date either way.
+# Allow clients to create materialized views. Existing views are updated either way.
 # materialized_views_enabled: true
 
-# Whether columns may be defined, and altered, with a mask (MASKED WITH). What is masked already stays so.
+# Allow MASKED WITH in CREATE TABLE and ALTER TABLE. Existing masks are kept either way.
 # dynamic_data_masking_enabled: false
 
-## Compaction
+## Compaction and streaming
 
-# Compactions at a time. Default: half of the processors, at least 2, at most 8.
+# Concurrent compactions. Default: half the number of processors, between 2 and 8.
 # concurrent_compactors: 2
 
-# What all compactions together may read in a second; 0 is no limit.
+# The total read rate of all compactions; 0 is unlimited.
 # compaction_throughput: 64MiB/s
 
-# What the node may take from others in a second when rows are moved or repaired; 0 is no limit.
+# The rate at which this node receives data for streaming and repair; 0 is unlimited. Despite the name,
+# which is Cassandra's, the limit applies on the receiving node.
 # stream_throughput_outbound: 24MiB/s
 
-# Whether tables may have unsafe_aggressive_sstable_expiration: expired files are then dropped without
-# asking whether they delete something in other files, which may come back.
+# Allow the table option unsafe_aggressive_sstable_expiration. It drops expired SSTables without checking
+# whether they shadow data in other SSTables, so deleted data can reappear.
 # allow_unsafe_aggressive_sstable_expiration: false
