@@ -32,10 +32,10 @@ import picocli.CommandLine.Spec;
         description = "The CQL shell.",
         versionProvider = ShellCommand.Version.class,
         footer =
-                "%nWithout HOST and PORT it connects to $CQLSH_HOST and $CQLSH_PORT, or else to"
-                        + " 127.0.0.1 9042. Statements come from -e, -f, or standard input."
-                        + " Exit codes: 0 done, 1 no connection, 2 a statement failed or the"
-                        + " command line was wrong.")
+                "%nWithout HOST and PORT, the shell connects to $CQLSH_HOST and $CQLSH_PORT, "
+                        + "or else to 127.0.0.1 9042. It reads statements from -e, -f or standard "
+                        + "input. Exit codes: 0 success, 1 connection failed, 2 a statement failed or "
+                        + "the command line was invalid.")
 public final class ShellCommand implements Callable<Integer> {
     private static final String HOST_VARIABLE = "CQLSH_HOST";
     private static final String PORT_VARIABLE = "CQLSH_PORT";
@@ -51,10 +51,18 @@ public final class ShellCommand implements Callable<Integer> {
     // Filled by picocli, before call().
     @Spec private @Nullable CommandSpec spec;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "HOST", description = "Server.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "HOST",
+            description = "The node to connect to.")
     private @Nullable String host;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "PORT", description = "Its CQL port.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "PORT",
+            description = "The node's CQL port.")
     private @Nullable String port;
 
     @Option(
@@ -84,13 +92,13 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(
             names = {"-p", "--password"},
             paramLabel = "PASSWORD",
-            description = "Password; asked for if it is missing.")
+            description = "Password; prompted for if omitted.")
     private @Nullable String password;
 
     @Option(
             names = "--insecure-password-without-warning",
             hidden = true,
-            description = "No warning about -p.")
+            description = "Suppress the warning about -p.")
     private boolean passwordWithoutWarning;
 
     @Option(
@@ -100,15 +108,15 @@ public final class ShellCommand implements Callable<Integer> {
 
     @Option(
             names = {"-C", "--color"},
-            description = "Colours even if the output is no terminal.")
+            description = "Use colour even if the output is not a terminal.")
     private boolean color;
 
-    @Option(names = "--no-color", description = "No colours.")
+    @Option(names = "--no-color", description = "Never use colour.")
     private boolean noColor;
 
     @Option(
             names = {"-t", "--tty"},
-            description = "Prompts even if the input is no terminal.")
+            description = "Show prompts even if the input is not a terminal.")
     private boolean tty;
 
     @Option(
@@ -134,16 +142,18 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(
             names = "--connect-timeout",
             paramLabel = "SECONDS",
-            description = "For a connection (default: 5).")
+            description = "Connection timeout in seconds (default: 5).")
     private @Nullable Integer connectTimeout;
 
     @Option(
             names = "--request-timeout",
             paramLabel = "SECONDS",
-            description = "For an answer (default: 10).")
+            description = "Request timeout in seconds (default: 10).")
     private @Nullable Integer requestTimeout;
 
-    @Option(names = "--debug", description = "Show what is used, and where an error came from.")
+    @Option(
+            names = "--debug",
+            description = "Show the effective settings, the driver's log and stack traces.")
     private boolean debug;
 
     @Option(names = "--browser", hidden = true)
@@ -153,20 +163,20 @@ public final class ShellCommand implements Callable<Integer> {
             names = "--cqlshrc",
             paramLabel = "FILE",
             description =
-                    "Configuration (default: ~/.helenus/cqlshrc, or else ~/.cassandra/cqlshrc).")
+                    "Configuration file (default: ~/.helenus/cqlshrc, or else ~/.cassandra/cqlshrc).")
     private @Nullable String cqlshrc;
 
     @Option(
             names = "--credentials",
             paramLabel = "FILE",
             description =
-                    "User name and password (default: the file credentials beside the cqlshrc).")
+                    "File with user name and password (default: credentials, next to the cqlshrc).")
     private @Nullable String credentials;
 
     @Option(
             names = "--cqlversion",
             paramLabel = "VERSION",
-            description = "The version of CQL that the server must have.")
+            description = "The CQL version that the server must support.")
     private @Nullable String cqlVersion;
 
     @Option(names = "--coverage", hidden = true)
@@ -181,7 +191,7 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(
             names = {"-h", "--help"},
             usageHelp = true,
-            description = "Print this.")
+            description = "Print this help.")
     boolean help; // picocli acts on it
 
     /// The shell of this process.

@@ -130,6 +130,6 @@ final class ArgumentParser {
             String syntax = (option.name() + " " + option.label()).strip();
             text.append("  %-22s %s%n".formatted(syntax, option.description()));
         }
-        return text.append("  %-22s %s%n".formatted("-h, --help", "Print this.")).toString();
+        return text.append("  %-22s %s%n".formatted("-h, --help", "Print this help.")).toString();
     }
 }

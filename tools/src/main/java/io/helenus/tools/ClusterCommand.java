@@ -24,20 +24,19 @@ final class ClusterCommand implements Command {
             new Option(
                     "--data",
                     "DIR",
-                    "Directory of the cluster (default: the one that was started last, or else"
-                            + " ~/.helenus/cluster).");
+                    "The cluster's directory (default: the last cluster started, else ~/.helenus/cluster).");
     private static final Option NODES =
             new Option(
                     "--nodes",
                     "DC:COUNT[,DC:COUNT]...",
-                    "Data centres and how many nodes each has, spread over three racks.");
+                    "The data centres and their node counts; nodes are spread over three racks.");
     private static final Option FIRST =
             new Option(
                     "--first-address",
                     "IP",
-                    "Address of the first node; the others follow (default: 127.0.0.1).");
+                    "Address of the first node; the others are consecutive (default: 127.0.0.1).");
     private static final Option SET =
-            new Option("--set", "KEY=VALUE", "A setting of all nodes, as in helenus.yaml.", true);
+            new Option("--set", "KEY=VALUE", "Override a helenus.yaml setting on all nodes.", true);
     private static final Option JSON = new Option("--json", "", "Print JSON.");
 
     /// Settings that differ from node to node, or that commands need to find nodes.
@@ -63,13 +62,13 @@ final class ClusterCommand implements Command {
 
     /// What can be done, by its name in lower case.
     private enum Action {
-        START("Start a new cluster, or one that was stopped; return when all nodes agree.", false),
-        STATUS("Print the nodes and what became of them.", false),
-        KILL("End a node's process without a warning (SIGKILL).", true),
-        RESTART("Start a node again; one that runs is stopped before.", true),
-        PAUSE("Let a node's process stand still (SIGSTOP).", true),
-        RESUME("Let a paused node go on.", true),
-        STOP("Stop all nodes in order; the data stays.", false);
+        START("Start a new or stopped cluster, and wait until all nodes are up.", false),
+        STATUS("Print the state of each node.", false),
+        KILL("Kill a node's process (SIGKILL).", true),
+        RESTART("Restart a node, stopping it first if it is running.", true),
+        PAUSE("Suspend a node's process (SIGSTOP).", true),
+        RESUME("Resume a paused node.", true),
+        STOP("Shut down all nodes gracefully and keep their data.", false);
 
         private final String summary;
         private final boolean ofNode;
@@ -245,7 +244,7 @@ final class ClusterCommand implements Command {
             String syntax = action.text() + (action.ofNode ? " ADDRESS" : "");
             text.append("  %-16s %s%n".formatted(syntax, action.summary));
         }
-        return text.append("%n'helenus cluster ACTION --help' tells more.%n".formatted())
+        return text.append("%n'helenus cluster ACTION --help' describes an action.%n".formatted())
                 .toString();
     }
 }

@@ -124,10 +124,10 @@ public final class Main {
         for (Name name : Name.values()) {
             text.append("  %-12s %s%n".formatted(name.text(), name.summary));
         }
-        text.append("  %-12s %s%n%n".formatted("help", "Print this; 'help COMMAND' tells more."));
         text.append(
-                "Exit codes: 0 done, 1 the work failed, 2 the command line was wrong.%n"
-                        .formatted());
+                "  %-12s %s%n%n"
+                        .formatted("help", "Print this help; 'help COMMAND' describes a command."));
+        text.append("Exit codes: 0 success, 1 failure, 2 invalid command line.%n".formatted());
         (asked ? context.out() : context.err()).print(text);
         return asked ? Command.DONE : Command.WRONG_USAGE;
     }

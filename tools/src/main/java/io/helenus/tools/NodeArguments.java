@@ -23,14 +23,24 @@ final class NodeArguments {
                     new Option(
                             "--data",
                             "DIR",
-                            "The node's directory (default: $HELENUS_DATA, ~/.helenus/data)."),
+                            "Data directory (default: $HELENUS_DATA, ~/.helenus/data)."),
                     new Option("--address", "IP", "Listen on this address (default: 127.0.0.1)."),
-                    new Option("--native-port", "N", "Port for clients (default: 9042)."),
-                    new Option("--internode-port", "N", "Port for other nodes (default: 7000)."),
-                    new Option("--seeds", "IP,IP", "Nodes that know who is in the cluster."),
+                    new Option(
+                            "--native-port",
+                            "N",
+                            "Native protocol port for clients (default: 9042)."),
+                    new Option("--internode-port", "N", "Internode port (default: 7000)."),
+                    new Option(
+                            "--seeds",
+                            "IP,IP",
+                            "Seed nodes through which a new node joins the cluster."),
                     new Option("--dc", "NAME", "Data centre (default: datacenter1)."),
                     new Option("--rack", "NAME", "Rack (default: rack1)."),
-                    new Option("--set", "KEY=VALUE", "A setting, as in conf/helenus.yaml.", true));
+                    new Option(
+                            "--set",
+                            "KEY=VALUE",
+                            "Override a setting of conf/helenus.yaml.",
+                            true));
 
     /// Options that are another way to write settings.
     private static final Map<String, List<String>> SETTINGS =

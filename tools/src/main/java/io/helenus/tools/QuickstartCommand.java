@@ -17,8 +17,8 @@ final class QuickstartCommand implements Command {
     private static final ArgumentParser PARSER =
             new ArgumentParser(
                     "quickstart",
-                    "Starts a node and opens the shell on it. Ctrl-D stops both; the data stays.\n"
-                            + "Statements may also come from standard input.",
+                    "Starts a node and opens the shell on it. Ctrl-D stops both and keeps the "
+                            + "data.\nStatements can also be read from standard input.",
                     NodeArguments.OPTIONS);
 
     @Override

@@ -13,8 +13,8 @@ final class ServerCommand implements Command {
     private static final ArgumentParser PARSER =
             new ArgumentParser(
                     "server",
-                    "Runs a node in the foreground. Prints one line beginning \"Helenus is ready\" once"
-                            + " CQL answers.\nSIGTERM ends it.",
+                    "Runs a node in the foreground. Prints a line starting with \"Helenus is "
+                            + "ready\" once it serves CQL.\nSIGTERM shuts it down gracefully.",
                     NodeArguments.OPTIONS);
 
     @Override

@@ -28,27 +28,27 @@ final class SstableCommand implements Command {
             """
             Usage: helenus sstable dump|stats|verify [--json] FILE...
                    helenus sstable scrub --to DIRECTORY [--like OTHER] FILE...
-            Inspects SSTables, also those of a node that is not running. FILE may be a directory: then all
-            SSTables below it. No file is ever changed.
+            Inspects SSTables; no running node is needed. If FILE is a directory, all SSTables below it are
+            read. Input files are never modified.
 
             Commands:
-              dump                   Print all entries as they are stored; values are CQL. Goes on behind
-                                     damaged blocks, finds sound ones without the file's index, and says
-                                     on standard error what it left out.
-              stats                  Print what a file says about its content.
-              verify                 Read every byte and check all that can be checked.
-              scrub                  Write what can still be read to a new file in DIRECTORY and say what is
-                                     lost. "helenus node import" takes the new file into a table. What a lost
-                                     deletion had deleted may come back from other files.
+              dump                   Print all entries as stored, with values as CQL literals. Skips
+                                     corrupt blocks, finds intact ones even without the file's index, and
+                                     reports what it skipped on standard error.
+              stats                  Print an SSTable's metadata and statistics.
+              verify                 Read the whole file and verify its checksums and structure.
+              scrub                  Copy the readable data to a new SSTable in DIRECTORY and report what
+                                     is lost. "helenus node import" adds the new file to a table. If
+                                     tombstones are lost, deleted data can reappear.
 
             Options:
-              --json                 One JSON object a line: for each entry (dump) or file (stats, verify).
-              --to DIRECTORY         Where scrub writes to. Made if it does not exist.
-              --like OTHER           Another file of the same table: it says which columns there are if a
-                                     damaged file does not (dump, scrub). Without it one is looked for in
-                                     the table's directory.
+              --json                 One JSON object per line: per entry (dump) or file (stats, verify).
+              --to DIRECTORY         The output directory of scrub; created if it does not exist.
+              --like OTHER           Another SSTable of the same table, which supplies the schema if the
+                                     corrupt file's is unreadable (dump, scrub). By default one is taken
+                                     from the table's directory.
 
-            Exit codes: 0 all is sound, or saved; 1 something is damaged or could not be read; 2 wrong
+            Exit codes: 0 everything is intact or was salvaged; 1 a file is corrupt or unreadable; 2 invalid
             command line.
             """;
 

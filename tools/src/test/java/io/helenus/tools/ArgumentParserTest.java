@@ -49,7 +49,7 @@ class ArgumentParserTest {
                         Options:
                           --data DIR             Where.
                           --set KEY=VALUE        A setting.
-                          -h, --help             Print this.
+                          -h, --help             Print this help.
                         """);
     }
 

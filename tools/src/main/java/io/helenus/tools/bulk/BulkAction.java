@@ -21,7 +21,7 @@ abstract class BulkAction implements Callable<Integer> {
 
     @Spec private CommandSpec spec = CommandSpec.create();
 
-    @Option(names = "--help", usageHelp = true, description = "Print this.")
+    @Option(names = "--help", usageHelp = true, description = "Print this help.")
     boolean help;
 
     /// @return the exit code

@@ -39,7 +39,7 @@ public final class BulkTool implements Runnable {
     private static final int FAILED = 1;
     private static final int WRONG_USAGE = 2;
 
-    @Option(names = "--help", usageHelp = true, description = "Print this.")
+    @Option(names = "--help", usageHelp = true, description = "Print this help.")
     boolean help;
 
     @Spec private CommandSpec spec = CommandSpec.create();

@@ -14,16 +14,15 @@ final class CsvOptions {
             paramLabel = "CHAR",
             defaultValue = ",",
             description =
-                    "Separates fields of CSV; 'tab' for a tabulator (default: , and for a file that"
-                            + " is read the one of , ; tab | that separates names of columns in its"
-                            + " first line).")
+                    "The CSV delimiter; 'tab' for a tab (default: a comma for output; for input, "
+                            + "whichever of , ; tab | separates the first line).")
     private String delimiter = ",";
 
     @Option(
             names = NULL,
             paramLabel = "TEXT",
             defaultValue = "",
-            description = "A field of CSV that is null, without quotes (default: an empty one).")
+            description = "The unquoted CSV field that means null (default: an empty field).")
     private String nullMarker = "";
 
     @Option(

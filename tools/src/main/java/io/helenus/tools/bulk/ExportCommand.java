@@ -25,9 +25,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description =
-                "Reads a table of a running node, also of Cassandra, into a file of CSV or JSON"
-                        + " lines. If it is interrupted, the same command goes on where it"
-                        + " ended.",
+                "Exports a Helenus or Cassandra table to CSV or JSON lines. Run the same "
+                        + "command again to resume an interrupted export.",
         sortOptions = false)
 final class ExportCommand extends BulkAction {
     private static final int PORT_DEFAULT = 9042;
@@ -40,15 +39,14 @@ final class ExportCommand extends BulkAction {
             required = true,
             paramLabel = "KS.T",
             converter = TableOption.Converter.class,
-            description = "The table; names in double quotes keep their case, as in CQL.")
+            description = "The table; double-quoted names are case-sensitive, as in CQL.")
     private TableOption table = new TableOption("", "");
 
     @Option(
             names = "--output",
             required = true,
             paramLabel = "FILE|DIR",
-            description =
-                    "The file to write, or, with --split, the directory; it does not exist yet.")
+            description = "The output file, or directory with --split; it must not exist.")
     private Path output = Path.of("");
 
     @Option(
@@ -56,14 +54,15 @@ final class ExportCommand extends BulkAction {
             paramLabel = "SIZE",
             converter = ByteSize.class,
             description =
-                    "Write files of about this size, as in 100m, in the order of tokens (default:"
-                            + " one file).")
+                    "Split the output into files of about this size, such as 100m, in token order"
+                            + " (default: one file).")
     private Optional<Long> split = Optional.empty();
 
     @Option(
             names = "--format",
             paramLabel = "csv|json",
-            description = "(default: json if the file's name ends in .json or .jsonl, else csv)")
+            description =
+                    "The output format (default: json if the file name ends in .json or .jsonl, else csv).")
     private Optional<InputOptions.Format> format = Optional.empty();
 
     @Option(
@@ -71,8 +70,7 @@ final class ExportCommand extends BulkAction {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "The columns to read, in this order (default: all, as COPY TO of cqlsh has"
-                            + " them).")
+                    "The columns to export, in order (default: all, in the order of cqlsh's COPY TO).")
     private List<String> columns = new ArrayList<>();
 
     @Option(
@@ -80,15 +78,14 @@ final class ExportCommand extends BulkAction {
             paramLabel = "CONDITIONS",
             defaultValue = "",
             description =
-                    "Further conditions in CQL, not on the partition key; rows are filtered on the"
-                            + " node.")
+                    "A CQL filter, evaluated on the server; it cannot restrict the partition key.")
     private String where = "";
 
     @Option(
             names = "--limit",
             paramLabel = "N",
             defaultValue = "0",
-            description = "How many rows at most (default: all).")
+            description = "Maximum number of rows (default: all).")
     private long limit;
 
     @Mixin private CsvOptions csv = new CsvOptions();
@@ -109,8 +106,8 @@ final class ExportCommand extends BulkAction {
             paramLabel = "SECONDS",
             defaultValue = "120",
             description =
-                    "How long the node may take for one page of rows, before it is asked again for a"
-                            + " smaller one (default: ${DEFAULT-VALUE}).")
+                    "Timeout for one page; the page is then retried with a smaller size (default:"
+                            + " ${DEFAULT-VALUE}).")
     private int requestTimeout = 120;
 
     @Option(names = "--json", description = "Print the summary as JSON.")

@@ -19,15 +19,16 @@ final class FormOptions {
             split = ",",
             paramLabel = "[COLUMN=]point|comma",
             description =
-                    "The decimal mark of numbers; the other one may group digits (default: what the"
-                            + " column's first numbers show).")
+                    "The decimal mark; the other mark may group digits (default: detected from "
+                            + "the column's first values).")
     private List<String> decimals = new ArrayList<>();
 
     @Option(
             names = "--blob",
             split = ",",
             paramLabel = "[COLUMN=]hex|base64",
-            description = "How blobs are written (default: what the column's first ones show).")
+            description =
+                    "The encoding of blobs (default: detected from the column's first values).")
     private List<String> blobs = new ArrayList<>();
 
     @Option(

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "import",
         description =
-                "Writes files of rows as SSTables and streams them to all replicas of a table.",
+                "Converts CSV or JSON files to SSTables and streams them to all replicas of a table.",
         sortOptions = false)
 final class ImportCommand extends BulkAction {
     @Option(
@@ -30,8 +30,7 @@ final class ImportCommand extends BulkAction {
             required = true,
             paramLabel = "KS.T",
             converter = TableOption.Converter.class,
-            description =
-                    "The table on the node; names in double quotes keep their case, as in CQL.")
+            description = "The target table; double-quoted names are case-sensitive, as in CQL.")
     private TableOption table = new TableOption("", "");
 
     @Mixin private InputOptions input = new InputOptions();

@@ -71,8 +71,8 @@ final class InputOptions {
             arity = "1..*",
             paramLabel = "FILE",
             description =
-                    "Files to read, in this order; '-' is standard input, a directory stands for the"
-                            + " files in it. Gzip and Zstandard are recognised by their content.")
+                    "Input files, read in order; '-' is standard input, and a directory means all"
+                            + " files in it. Gzip and Zstandard are detected from the content.")
     private List<String> inputs = new ArrayList<>();
 
     private List<String> files = List.of(); // those of the inputs, once they were checked
@@ -81,8 +81,8 @@ final class InputOptions {
             names = "--format",
             paramLabel = "csv|json",
             description =
-                    "How rows are written: CSV, or JSON objects, one a line or in one array"
-                            + " (default: by the first file's name, else csv).")
+                    "The input format: CSV, or JSON objects, one per line or in an array "
+                            + "(default: from the first file's name, else csv).")
     private Optional<Format> format = Optional.empty();
 
     @Mixin private CsvOptions csv = new CsvOptions();
@@ -93,21 +93,20 @@ final class InputOptions {
             names = "--quote",
             paramLabel = "CHAR",
             defaultValue = "\"",
-            description = "Encloses fields of CSV (default: \").")
+            description = "The CSV quote character (default: \").")
     private String quote = "\"";
 
     @Option(
             names = "--escape",
             paramLabel = "CHAR",
             description =
-                    "Takes the meaning from the next character (default: quotes double, unless"
-                            + " backslashes stand before them).")
+                    "The CSV escape character (default: quotes are doubled, unless a backslash precedes them).")
     private Optional<String> escape = Optional.empty();
 
     @Option(
             names = "--escape-in-quotes",
             paramLabel = "CHAR",
-            description = "The same, but only within quotes, as in files of DSBulk.")
+            description = "Like --escape, but only inside quoted fields, as in DSBulk files.")
     private Optional<String> escapeInQuotes = Optional.empty();
 
     @Option(
@@ -115,23 +114,22 @@ final class InputOptions {
             paramLabel = "SIZE",
             converter = ByteSize.class,
             description =
-                    "Characters that a field of CSV in quotes may have. After as many a quote is taken"
-                            + " to be missing: the line with it is rejected, the next one read"
-                            + " (default: 4m, or less with little --memory).")
+                    "Maximum characters in a quoted CSV field. Beyond it the closing quote is "
+                            + "assumed missing: the line is rejected and reading resumes at the next "
+                            + "(default: 4m, or less with a small --memory).")
     private Optional<Long> maxField = Optional.empty();
 
     @Option(
             names = "--comment",
             paramLabel = "CHAR",
-            description = "Lines that begin with it are passed over (default: none are).")
+            description = "Skip lines that start with this character (default: none).")
     private Optional<String> comment = Optional.empty();
 
     @Option(
             names = "--header",
             negatable = true,
             description =
-                    "Whether each CSV file begins with the names of its columns (default: unless"
-                            + " --columns says them).")
+                    "Whether each CSV file starts with a header line (default: true unless --columns is given).")
     private Optional<Boolean> header = Optional.empty();
 
     @Option(
@@ -139,8 +137,8 @@ final class InputOptions {
             paramLabel = "NAME[,NAME...]",
             parameterConsumer = ColumnNames.class,
             description =
-                    "The columns of the fields of CSV in order, '-' for one that is passed over;"
-                            + " for JSON, those that are taken.")
+                    "For CSV, the column of each field in order, with '-' to skip a field; for "
+                            + "JSON, the columns to load.")
     private List<String> columns = new ArrayList<>();
 
     @Option(
@@ -148,27 +146,33 @@ final class InputOptions {
             paramLabel = "unset|delete",
             defaultValue = "unset",
             description =
-                    "What null does to a column: nothing, or delete what it may hold (default:"
-                            + " unset).")
+                    "Whether a null leaves the column unset or deletes its value (default: unset).")
     private Nulls nulls = Nulls.UNSET;
 
     @Option(
             names = "--charset",
             paramLabel = "NAME",
             defaultValue = "UTF-8",
-            description = "Of files without a byte order mark (default: ${DEFAULT-VALUE}).")
+            description =
+                    "The encoding of files without a byte order mark (default: ${DEFAULT-VALUE}).")
     private String charset = "UTF-8";
 
     @Option(
             names = "--timestamp-format",
             paramLabel = "PATTERN",
-            description = "As in dd.MM.yyyy HH:mm (default: as in CQL).")
+            description = "The timestamp pattern, such as dd.MM.yyyy HH:mm (default: CQL syntax).")
     private Optional<String> timestampFormat = Optional.empty();
 
-    @Option(names = "--date-format", paramLabel = "PATTERN", description = "(default: as in CQL)")
+    @Option(
+            names = "--date-format",
+            paramLabel = "PATTERN",
+            description = "The pattern of the values (default: CQL syntax).")
     private Optional<String> dateFormat = Optional.empty();
 
-    @Option(names = "--time-format", paramLabel = "PATTERN", description = "(default: as in CQL)")
+    @Option(
+            names = "--time-format",
+            paramLabel = "PATTERN",
+            description = "The pattern of the values (default: CQL syntax).")
     private Optional<String> timeFormat = Optional.empty();
 
     @Option(

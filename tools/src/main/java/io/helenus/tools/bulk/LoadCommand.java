@@ -23,8 +23,7 @@ final class LoadCommand extends BulkAction {
             required = true,
             paramLabel = "KS.T",
             converter = TableOption.Converter.class,
-            description =
-                    "The table on the node; names in double quotes keep their case, as in CQL.")
+            description = "The target table; double-quoted names are case-sensitive, as in CQL.")
     private TableOption table = new TableOption("", "");
 
     @Option(
@@ -32,7 +31,8 @@ final class LoadCommand extends BulkAction {
             required = true,
             arity = "1..*",
             paramLabel = "DIR|FILE",
-            description = "What 'helenus bulk write' has written, or single SSTables.")
+            description =
+                    "A directory of SSTables, such as the output of 'helenus bulk write', or single SSTables.")
     private List<Path> sources = new ArrayList<>();
 
     @Mixin private LoadOptions options = new LoadOptions();

@@ -23,27 +23,26 @@ final class NodeOptions {
             paramLabel = "N",
             defaultValue = "10",
             description =
-                    "How often in a row something is tried again that failed on the way to the node,"
-                            + " before it is given up. The pauses before begin with half a second and"
-                            + " double up to ten (default: ${DEFAULT-VALUE}, a minute if the node is"
-                            + " away).")
+                    "Consecutive retries after a connection failure. The backoff starts at half a"
+                            + " second and doubles up to ten seconds (default: ${DEFAULT-VALUE}, about a "
+                            + "minute if the node is down).")
     private int retries = 10;
 
     @Option(
             names = {"-u", "--username"},
             paramLabel = "NAME",
             description =
-                    "For export from a node that asks for one, with --password. Load and import refuse"
-                            + " it: nodes do not know each other's users yet.")
+                    "The user name for an export from a server that requires authentication; "
+                            + "needs --password. Load and import reject it.")
     private Optional<String> username = Optional.empty();
 
     @Option(
             names = {"-p", "--password"},
             paramLabel = "TEXT",
-            description = "As --username.")
+            description = "The password for --username.")
     private Optional<String> password = Optional.empty();
 
-    @Option(names = "--ssl", description = "Refused: TLS is not supported yet.")
+    @Option(names = "--ssl", description = "Rejected: TLS is not supported yet.")
     private boolean ssl;
 
     /// What clients are asked to prove who they are; empty texts for nothing.

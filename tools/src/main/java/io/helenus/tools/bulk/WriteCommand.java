@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /// `helenus bulk write`.
 @Command(
         name = "write",
-        description = "Writes files of rows into SSTables, without a node.",
+        description = "Converts CSV or JSON files to SSTables offline.",
         sortOptions = false)
 final class WriteCommand extends BulkAction {
     @Option(
@@ -37,14 +37,14 @@ final class WriteCommand extends BulkAction {
             required = true,
             paramLabel = "KS.T",
             converter = TableOption.Converter.class,
-            description = "The table; names in double quotes keep their case, as in CQL.")
+            description = "The table; double-quoted names are case-sensitive, as in CQL.")
     private TableOption table = new TableOption("", "");
 
     @Option(
             names = "--output",
             required = true,
             paramLabel = "DIR",
-            description = "Where the SSTables go; it does not exist yet, or is empty.")
+            description = "The output directory; it must be empty or not exist.")
     private Path output = Path.of("");
 
     @Mixin private InputOptions input = new InputOptions();

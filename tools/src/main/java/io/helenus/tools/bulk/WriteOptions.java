@@ -24,10 +24,9 @@ final class WriteOptions {
             defaultValue = "256m",
             converter = ByteSize.class,
             description =
-                    "The heap of this program, at least 128m. Rows that wait to be sorted have three"
-                            + " quarters of it, less 32m; what does not fit goes to the disk"
-                            + " meanwhile. The JVM itself takes about 128m more, whatever the heap"
-                            + " is (default: ${DEFAULT-VALUE}).")
+                    "The tool's heap, at least 128m. The sort buffer gets three quarters of it "
+                            + "minus 32m, and spills to disk when full. The JVM needs about 128m in "
+                            + "addition (default: ${DEFAULT-VALUE}).")
     private long memory = 256L << 20;
 
     @Option(
@@ -35,7 +34,7 @@ final class WriteOptions {
             paramLabel = "SIZE",
             defaultValue = "1g",
             converter = ByteSize.class,
-            description = "Size at which an SSTable is ended (default: ${DEFAULT-VALUE}).")
+            description = "Target size of each SSTable (default: ${DEFAULT-VALUE}).")
     private long fileSize = 1L << 30;
 
     @Option(
@@ -43,25 +42,24 @@ final class WriteOptions {
             paramLabel = "N",
             defaultValue = "100",
             description =
-                    "How many records may be wrong; 0 stops at the first (default:"
-                            + " ${DEFAULT-VALUE}).")
+                    "Invalid records to tolerate; 0 stops at the first (default: ${DEFAULT-VALUE}).")
     private long errors = 100;
 
     @Option(
             names = "--rejects",
             paramLabel = "FILE",
             description =
-                    "Where records go that are wrong, with the reason (default: the output's name"
-                            + " with .rejected).")
+                    "The file for rejected records and their errors (default: the output name plus .rejected).")
     private Optional<Path> rejects = Optional.empty();
 
     @Option(
             names = "--timestamp",
             paramLabel = "MICROS",
-            description = "The time of all rows (default: that of their reading).")
+            description =
+                    "The write timestamp of all rows (default: the time at which they are read).")
     private Optional<Long> timestamp = Optional.empty();
 
-    @Option(names = "--ttl", paramLabel = "SECONDS", description = "After which rows expire.")
+    @Option(names = "--ttl", paramLabel = "SECONDS", description = "The time to live of all rows.")
     private Optional<Integer> ttl = Optional.empty();
 
     @Option(names = "--json", description = "Print the summary as JSON.")

@@ -41,10 +41,10 @@ final class CompactionCommands {
                 index = "0",
                 arity = "0..1",
                 paramLabel = "KEYSPACE",
-                description = "None is all.")
+                description = "The keyspace (default: all).")
         private @Nullable String keyspace;
 
-        @Parameters(index = "1..*", paramLabel = "TABLE", description = "None are all.")
+        @Parameters(index = "1..*", paramLabel = "TABLE", description = "Default: all.")
         private List<String> tables = new ArrayList<>();
 
         final Json.Members body() {
@@ -63,17 +63,18 @@ final class CompactionCommands {
     /// `compact`
     @Command(
             name = "compact",
-            description = "Compact all files of tables, or the named ones, with each other.")
+            description = "Run a major compaction of tables, or compact the given SSTables.")
     static final class Compact extends NodeAction {
         @Parameters(paramLabel = "KEYSPACE [TABLE...] | FILE...")
         private List<String> arguments = new ArrayList<>();
 
         @Option(
                 names = {"-s", "--split-output"},
-                description = "Into files of half, a quarter, ... of the size.")
+                description =
+                        "Split the output into SSTables of 50%%, 25%%, ... of the total size.")
         private boolean split;
 
-        @Option(names = "--user-defined", description = "The arguments are files.")
+        @Option(names = "--user-defined", description = "The arguments are SSTable files.")
         private boolean userDefined;
 
         @Override
@@ -103,13 +104,16 @@ final class CompactionCommands {
     }
 
     /// `garbagecollect`
-    @Command(name = "garbagecollect", description = "Drop what newer files delete.")
+    @Command(
+            name = "garbagecollect",
+            description =
+                    "Rewrite SSTables without the data that tombstones in other SSTables shadow.")
     static final class GarbageCollect extends OfTables {
         @Option(
                 names = {"-g", "--granularity"},
                 paramLabel = "ROW|CELL",
                 defaultValue = "ROW",
-                description = "Deletions to look at (default: ${DEFAULT-VALUE}).")
+                description = "Granularity of the tombstones to apply (default: ${DEFAULT-VALUE}).")
         private String granularity = "ROW";
 
         @Override
@@ -132,7 +136,9 @@ final class CompactionCommands {
     }
 
     /// `cleanup`
-    @Command(name = "cleanup", description = "Drop what the node does not own.")
+    @Command(
+            name = "cleanup",
+            description = "Delete data outside the token ranges that this node replicates.")
     static final class Cleanup extends OfTables {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -153,11 +159,11 @@ final class CompactionCommands {
     /// `compactionstats`
     @Command(
             name = "compactionstats",
-            description = "Print running and wanted compactions, and builds of indexes.")
+            description = "Print running and pending compactions and index builds.")
     static final class CompactionStats extends NodeAction {
         @Option(
                 names = {"-H", "--human-readable"},
-                description = "Bytes as KiB, MiB, GiB, TiB.")
+                description = "Print sizes in KiB, MiB, GiB or TiB.")
         private boolean human;
 
         @Override
@@ -240,11 +246,13 @@ final class CompactionCommands {
     }
 
     /// `compactionhistory`
-    @Command(name = "compactionhistory", description = "Print compactions that are done.")
+    @Command(
+            name = "compactionhistory",
+            description = "Print the history of completed compactions.")
     static final class CompactionHistory extends NodeAction {
         @Option(
                 names = {"-H", "--human-readable"},
-                description = "Bytes as KiB, MiB, GiB, TiB.")
+                description = "Print sizes in KiB, MiB, GiB or TiB.")
         private boolean human;
 
         @Override
@@ -293,7 +301,7 @@ final class CompactionCommands {
     }
 
     /// `stop`
-    @Command(name = "stop", description = "End running compactions.")
+    @Command(name = "stop", description = "Stop running compactions.")
     static final class Stop extends NodeAction {
         private static final Map<String, String> KINDS =
                 Map.of(
@@ -307,7 +315,7 @@ final class CompactionCommands {
         @Option(
                 names = {"-id", "--compaction-id"},
                 paramLabel = "ID",
-                description = "The one with this id.")
+                description = "Stop only the compaction with this id.")
         private String id = "";
 
         @Parameters(
@@ -340,7 +348,7 @@ final class CompactionCommands {
     }
 
     /// `enableautocompaction`
-    @Command(name = "enableautocompaction", description = "Let strategies start compactions.")
+    @Command(name = "enableautocompaction", description = "Enable automatic compaction.")
     static final class EnableAutoCompaction extends OfTables {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -349,7 +357,7 @@ final class CompactionCommands {
     }
 
     /// `disableautocompaction`
-    @Command(name = "disableautocompaction", description = "Let no strategy start compactions.")
+    @Command(name = "disableautocompaction", description = "Disable automatic compaction.")
     static final class DisableAutoCompaction extends OfTables {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -360,11 +368,11 @@ final class CompactionCommands {
     /// `statusautocompaction`
     @Command(
             name = "statusautocompaction",
-            description = "Print whether strategies start compactions.")
+            description = "Print whether automatic compaction is enabled.")
     static final class StatusAutoCompaction extends OfTables {
         @Option(
                 names = {"-a", "--all"},
-                description = "Print it for each table.")
+                description = "Print the status of each table.")
         private boolean all;
 
         @Override
@@ -394,11 +402,13 @@ final class CompactionCommands {
     }
 
     /// `getcompactionthroughput`
-    @Command(name = "getcompactionthroughput", description = "Print how fast compactions may be.")
+    @Command(
+            name = "getcompactionthroughput",
+            description = "Print the compaction throughput limit.")
     static final class GetCompactionThroughput extends NodeAction {
         @Option(
                 names = {"-d", "--precise-mib"},
-                description = "As a precise number of MiB/s.")
+                description = "Print the exact value in MiB/s.")
         private boolean precise;
 
         @Override
@@ -420,9 +430,9 @@ final class CompactionCommands {
     /// `setcompactionthroughput`
     @Command(
             name = "setcompactionthroughput",
-            description = "How fast compactions may be, until the next start.")
+            description = "Set the compaction throughput limit until the next restart.")
     static final class SetCompactionThroughput extends NodeAction {
-        @Parameters(paramLabel = "MIB_PER_SECOND", description = "0 is no limit.")
+        @Parameters(paramLabel = "MIB_PER_SECOND", description = "0 disables throttling.")
         private int throughput;
 
         @Override
@@ -433,7 +443,9 @@ final class CompactionCommands {
     }
 
     /// `getconcurrentcompactors`
-    @Command(name = "getconcurrentcompactors", description = "Print how many run at a time.")
+    @Command(
+            name = "getconcurrentcompactors",
+            description = "Print the number of concurrent compactors.")
     static final class GetConcurrentCompactors extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -450,7 +462,7 @@ final class CompactionCommands {
     /// `setconcurrentcompactors`
     @Command(
             name = "setconcurrentcompactors",
-            description = "How many may run at a time, until the next start.")
+            description = "Set the number of concurrent compactors until the next restart.")
     static final class SetConcurrentCompactors extends NodeAction {
         @Parameters(paramLabel = "N")
         private int compactors;
@@ -465,7 +477,8 @@ final class CompactionCommands {
     /// `getcompactionthreshold`
     @Command(
             name = "getcompactionthreshold",
-            description = "Print how many files a table's compactions take (ALTER TABLE sets it).")
+            description =
+                    "Print a table's minimum and maximum compaction thresholds (set by ALTER TABLE).")
     static final class GetCompactionThreshold extends NodeAction {
         @Parameters(index = "0", paramLabel = "KEYSPACE")
         private String keyspace = "";

@@ -12,7 +12,7 @@ final class DamageCommands {
     private DamageCommands() {}
 
     /// `damaged`
-    @Command(name = "damaged", description = "Print which SSTables are known to be damaged.")
+    @Command(name = "damaged", description = "List the SSTables that are known to be corrupt.")
     static final class Damaged extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -40,7 +40,7 @@ final class DamageCommands {
     /// `recheck`
     @Command(
             name = "recheck",
-            description = "Read all of SSTables, and use those again that are sound.")
+            description = "Verify SSTables in full, and return the intact ones to service.")
     static final class Recheck extends NodeAction {
         @Parameters(arity = "1..*", paramLabel = "FILE")
         private List<String> files = new ArrayList<>();

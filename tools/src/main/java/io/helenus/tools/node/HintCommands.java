@@ -16,7 +16,7 @@ final class HintCommands {
     private HintCommands() {}
 
     /// `statushandoff`
-    @Command(name = "statushandoff", description = "Print whether new hints are kept.")
+    @Command(name = "statushandoff", description = "Print whether hinted handoff is enabled.")
     static final class StatusHandoff extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -34,7 +34,7 @@ final class HintCommands {
     }
 
     /// `enablehandoff`
-    @Command(name = "enablehandoff", description = "Keep new hints.")
+    @Command(name = "enablehandoff", description = "Enable storing hints.")
     static final class EnableHandoff extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -45,7 +45,7 @@ final class HintCommands {
     /// `disablehandoff`
     @Command(
             name = "disablehandoff",
-            description = "Keep no new hints; those that are there are delivered all the same.")
+            description = "Disable storing hints; existing hints are still replayed.")
     static final class DisableHandoff extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -54,9 +54,7 @@ final class HintCommands {
     }
 
     /// `enablehintsfordc`
-    @Command(
-            name = "enablehintsfordc",
-            description = "Keep hints for nodes of a data center again.")
+    @Command(name = "enablehintsfordc", description = "Enable storing hints for a data center.")
     static final class EnableHintsForDc extends NodeAction {
         @Parameters(paramLabel = "DATACENTER")
         private String dataCenter = "";
@@ -68,7 +66,7 @@ final class HintCommands {
     }
 
     /// `disablehintsfordc`
-    @Command(name = "disablehintsfordc", description = "Keep no hints for nodes of a data center.")
+    @Command(name = "disablehintsfordc", description = "Disable storing hints for a data center.")
     static final class DisableHintsForDc extends NodeAction {
         @Parameters(paramLabel = "DATACENTER")
         private String dataCenter = "";
@@ -80,7 +78,7 @@ final class HintCommands {
     }
 
     /// `pausehandoff`
-    @Command(name = "pausehandoff", description = "Deliver no hints.")
+    @Command(name = "pausehandoff", description = "Pause hint replay.")
     static final class PauseHandoff extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -89,7 +87,7 @@ final class HintCommands {
     }
 
     /// `resumehandoff`
-    @Command(name = "resumehandoff", description = "Deliver hints again.")
+    @Command(name = "resumehandoff", description = "Resume hint replay.")
     static final class ResumeHandoff extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -100,11 +98,11 @@ final class HintCommands {
     /// `sethintedhandoffthrottlekb`
     @Command(
             name = "sethintedhandoffthrottlekb",
-            description = "Set how much is delivered to a node in a second; 0 is no limit.")
+            description = "Set the hint replay rate per target node; 0 disables throttling.")
     static final class SetThrottle extends NodeAction {
         @Parameters(
                 paramLabel = "KIB_PER_SECOND",
-                description = "Shared among the other nodes of the cluster.")
+                description = "The rate, which is divided among the other nodes of the cluster.")
         private long kib;
 
         @Override
@@ -116,7 +114,8 @@ final class HintCommands {
     /// `getmaxhintwindow`
     @Command(
             name = "getmaxhintwindow",
-            description = "Print how long a node may be away and still get new hints.")
+            description =
+                    "Print the max hint window: how long hints are stored for a node that is down.")
     static final class GetWindow extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -132,7 +131,8 @@ final class HintCommands {
     /// `setmaxhintwindow`
     @Command(
             name = "setmaxhintwindow",
-            description = "Set how long a node may be away and still get new hints.")
+            description =
+                    "Set the max hint window: how long hints are stored for a node that is down.")
     static final class SetWindow extends NodeAction {
         @Parameters(paramLabel = "MILLIS")
         private long millis;
@@ -144,7 +144,9 @@ final class HintCommands {
     }
 
     /// `truncatehints`
-    @Command(name = "truncatehints", description = "Delete hints for all nodes, or for some.")
+    @Command(
+            name = "truncatehints",
+            description = "Delete the hints for all nodes, or for the given ones.")
     static final class TruncateHints extends NodeAction {
         @Parameters(
                 arity = "0..*",
@@ -159,7 +161,7 @@ final class HintCommands {
     }
 
     /// `listpendinghints`
-    @Command(name = "listpendinghints", description = "Print for whom hints are kept.")
+    @Command(name = "listpendinghints", description = "List the pending hints of each target node.")
     static final class ListPendingHints extends NodeAction {
         private static final DateTimeFormatter TIME =
                 DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss,SSS").withZone(ZoneOffset.UTC);

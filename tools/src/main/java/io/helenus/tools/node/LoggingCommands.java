@@ -13,7 +13,7 @@ final class LoggingCommands {
     /// `getlogginglevels`
     @Command(
             name = "getlogginglevels",
-            description = "Print the levels of the loggers that have one of their own.")
+            description = "Print the logging levels that are set explicitly.")
     static final class GetLoggingLevels extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -35,9 +35,9 @@ final class LoggingCommands {
     @Command(
             name = "setlogginglevel",
             description = {
-                "Set the level of a logger until the node ends, e.g. io.helenus.engine.query DEBUG.",
-                "Without a level the logger has that of the one above it, without a name all are as"
-                        + " conf/logback.xml has them."
+                "Set a logger's level until the next restart, e.g. io.helenus.engine.query DEBUG.",
+                "Without a level, the logger inherits its parent's. Without arguments, all "
+                        + "levels are reset to those of conf/logback.xml."
             })
     static final class SetLoggingLevel extends NodeAction {
         @Parameters(

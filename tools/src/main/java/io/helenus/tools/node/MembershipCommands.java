@@ -10,11 +10,14 @@ final class MembershipCommands {
     private MembershipCommands() {}
 
     /// `decommission`
-    @Command(name = "decommission", description = "Take the node out of its cluster.")
+    @Command(
+            name = "decommission",
+            description = "Stream this node's data to the new replicas and leave the cluster.")
     static final class Decommission extends NodeAction {
         @Option(
                 names = {"-f", "--force"},
-                description = "Also if fewer nodes are left than a keyspace wants replicas.")
+                description =
+                        "Proceed even if fewer nodes remain than a keyspace's replication factor.")
         private boolean isForced;
 
         @Override
@@ -26,11 +29,11 @@ final class MembershipCommands {
     /// `removenode`
     @Command(
             name = "removenode",
-            description = "Take a node out of the cluster that is down and does not come back.")
+            description = "Remove a dead node from the cluster and re-replicate its token ranges.")
     static final class RemoveNode extends NodeAction {
         @Parameters(
                 paramLabel = "HOST_ID",
-                description = "The node to remove, as `status` names it.")
+                description = "The host id of the node to remove, as shown by `status`.")
         private String hostId = "";
 
         @Override

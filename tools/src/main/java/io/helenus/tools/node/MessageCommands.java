@@ -32,7 +32,7 @@ final class MessageCommands {
     /// `netstats`
     @Command(
             name = "netstats",
-            description = "Print messages to other nodes that wait, were sent, were dropped.")
+            description = "Print pending, completed and dropped internode messages.")
     static final class NetStats extends NodeAction {
         private static final String LINE = "%-25s%10s%10s%15s%10s";
         private static final Map<String, String> POOLS =

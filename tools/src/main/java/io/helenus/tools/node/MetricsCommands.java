@@ -30,9 +30,7 @@ final class MetricsCommands {
     }
 
     /// `proxyhistograms`
-    @Command(
-            name = "proxyhistograms",
-            description = "Print latencies of all requests of the last minutes.")
+    @Command(name = "proxyhistograms", description = "Print recent coordinator latency histograms.")
     static final class ProxyHistograms extends NodeAction {
         private static final String TITLES = "%-10s%19s%19s%19s%19s%19s%19s";
 
@@ -81,8 +79,8 @@ final class MetricsCommands {
             name = "tablehistograms",
             aliases = "cfhistograms",
             description = {
-                "Print latencies of a table, and files per read, of the last minutes.",
-                "Of the sizes of partitions only the greatest is known."
+                "Print a table's recent latency and SSTables-per-read histograms.",
+                "For partition sizes, only the maximum is available."
             })
     static final class TableHistograms extends NodeAction {
         @Parameters(
@@ -138,7 +136,7 @@ final class MetricsCommands {
     }
 
     /// `tpstats`
-    @Command(name = "tpstats", description = "Print threads and what waits for them.")
+    @Command(name = "tpstats", description = "Print thread pool statistics and dropped messages.")
     static final class TpStats extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -177,7 +175,7 @@ final class MetricsCommands {
             name = "toppartitions",
             aliases = "profileload",
             description = {
-                "Watch for a while, then print the partitions that are read and written most.",
+                "Sample requests, then print the most active partitions.",
                 "Arguments: [KEYSPACE TABLE] [DURATION], the duration in milliseconds (default: 10000)."
             })
     static final class TopPartitions extends NodeAction {
@@ -196,15 +194,16 @@ final class MetricsCommands {
                 paramLabel = "N",
                 defaultValue = "256",
                 description =
-                        "Partitions to keep count of; more are more exact (default: ${DEFAULT-VALUE}).")
+                        "Capacity of the sampler; larger is more accurate (default: ${DEFAULT-VALUE}).")
         private int capacity = 256;
 
         @Option(
                 names = "-a",
                 paramLabel = "SAMPLERS",
                 description =
-                        "Some of READS,WRITES,LOCAL_READ_TIME,READ_ROW_COUNT,READ_TOMBSTONE_COUNT,"
-                                + "READ_SSTABLE_COUNT,WRITE_SIZE (default: all).")
+                        "Samplers, from "
+                                + "READS,WRITES,LOCAL_READ_TIME,READ_ROW_COUNT,READ_TOMBSTONE_COUNT,READ_SSTABLE_COUNT,WRITE_SIZE"
+                                + " (default: all).")
         private @Nullable String samplers;
 
         /// How a sampler is shown.

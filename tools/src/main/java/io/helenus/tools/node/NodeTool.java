@@ -101,10 +101,10 @@ public final class NodeTool implements Runnable {
             names = {"-p", "--port"},
             paramLabel = "N",
             defaultValue = "7199",
-            description = "Its admin_port (default: ${DEFAULT-VALUE}).")
+            description = "The node's admin_port (default: ${DEFAULT-VALUE}).")
     private int port = 7199;
 
-    @Option(names = "--help", usageHelp = true, description = "Print this.")
+    @Option(names = "--help", usageHelp = true, description = "Print this help.")
     boolean help;
 
     @Spec private CommandSpec spec = CommandSpec.create();

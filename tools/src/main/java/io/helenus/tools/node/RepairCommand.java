@@ -6,20 +6,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// `repair`
-@Command(
-        name = "repair",
-        description = "Give all replicas of the node's ranges what one of them lacks.")
+@Command(name = "repair", description = "Run anti-entropy repair on this node's token ranges.")
 final class RepairCommand extends CompactionCommands.OfTables {
     @Option(
             names = {"-pr", "--partitioner-range"},
             description =
-                    "Only ranges whose first replica the node is: run it on all nodes, and each range is repaired once.")
+                    "Repair only the node's primary ranges. Run it on every node to repair each range once.")
     private boolean isPrimaryOnly;
 
     @Option(
             names = {"-full", "--full"},
             arity = "0",
-            description = "Compare all rows, which every repair does.")
+            description = "Run a full repair. This is the default; there is no incremental repair.")
     void compareAll(boolean isWanted) {
         if (!isWanted) {
             throw usage("Every repair compares all rows");

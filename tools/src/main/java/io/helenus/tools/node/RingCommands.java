@@ -58,12 +58,12 @@ final class RingCommands {
         @Parameters(
                 arity = "0..1",
                 paramLabel = "KEYSPACE",
-                description = "Whose replicas count for what a node owns.")
+                description = "The keyspace whose replication determines effective ownership.")
         private @Nullable String keyspace;
 
         @Option(
                 names = {"-r", "--resolve-ip"},
-                description = "Print names of hosts in place of addresses.")
+                description = "Print host names instead of addresses.")
         private boolean resolve;
 
         private final String path;
@@ -90,7 +90,7 @@ final class RingCommands {
     }
 
     /// `status`
-    @Command(name = "status", description = "Print the nodes of the cluster.")
+    @Command(name = "status", description = "Print the state, load and ownership of every node.")
     static final class Status extends OwnershipAction {
         Status() {
             super("/v1/status");
@@ -134,7 +134,7 @@ final class RingCommands {
     }
 
     /// `ring`
-    @Command(name = "ring", description = "Print the tokens of the ring and who has them.")
+    @Command(name = "ring", description = "Print the token ring.")
     static final class Ring extends OwnershipAction {
         Ring() {
             super("/v1/ring");
@@ -227,7 +227,7 @@ final class RingCommands {
     /// `describecluster`
     @Command(
             name = "describecluster",
-            description = "Print name, versions and counts of the cluster.")
+            description = "Print the cluster's name, schema versions, releases and node counts.")
     static final class DescribeCluster extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -309,7 +309,7 @@ final class RingCommands {
     }
 
     /// `getendpoints`
-    @Command(name = "getendpoints", description = "Print the nodes that have a key.")
+    @Command(name = "getendpoints", description = "Print the replicas of a partition key.")
     static final class GetEndpoints extends NodeAction {
         @Parameters(index = "0", paramLabel = "KEYSPACE", description = "The keyspace.")
         private String keyspace = "";
@@ -321,7 +321,7 @@ final class RingCommands {
                 index = "2",
                 paramLabel = "KEY",
                 description =
-                        "The partition key; values of several columns are separated by colons.")
+                        "The partition key; separate the components of a composite key with colons.")
         private String key = "";
 
         @Option(

@@ -45,40 +45,43 @@ final class SnapshotCommands {
     }
 
     /// `snapshot`
-    @Command(name = "snapshot", description = "Keep the files of this moment, by hard links.")
+    @Command(
+            name = "snapshot",
+            description = "Take a snapshot of keyspaces or tables, using hard links.")
     static final class Snapshot extends NodeAction {
         @Option(
                 names = {"-t", "--tag"},
                 paramLabel = "TAG",
-                description = "Its name (default: milliseconds since 1970).")
+                description = "The snapshot name (default: the time in milliseconds since 1970).")
         private String tag = "";
 
         @Option(
                 names = {"-cf", "--column-family", "--table"},
                 paramLabel = "TABLE",
-                description = "Only this table of the keyspace.")
+                description = "Snapshot only this table of the keyspace.")
         private String table = "";
 
         @Option(
                 names = {"-kt", "--kt-list", "-kc", "--kc.list"},
                 paramLabel = "KEYSPACE.TABLE,...",
                 split = ",",
-                description = "Only these tables; no keyspaces beside them.")
+                description =
+                        "Snapshot only these tables; cannot be combined with keyspace arguments.")
         private List<String> tables = new ArrayList<>();
 
         @Option(
                 names = {"-sf", "--skip-flush"},
-                description = "Leave out what was not flushed yet.")
+                description = "Do not flush first; the snapshot omits unflushed data.")
         private boolean skipFlush;
 
         @Option(
                 names = "--ttl",
                 paramLabel = "DURATION",
                 converter = TimeToLive.Converter.class,
-                description = "Delete it after so long: 30m, 4h, 7d.")
+                description = "Delete the snapshot after this time, such as 30m, 4h or 7d.")
         private TimeToLive ttl = new TimeToLive("", 0);
 
-        @Parameters(paramLabel = "KEYSPACE", description = "None are all.")
+        @Parameters(paramLabel = "KEYSPACE", description = "Default: all.")
         private List<String> keyspaces = new ArrayList<>();
 
         @Override
@@ -128,11 +131,11 @@ final class SnapshotCommands {
     }
 
     /// `listsnapshots`
-    @Command(name = "listsnapshots", description = "Print all snapshots.")
+    @Command(name = "listsnapshots", description = "List all snapshots.")
     static final class ListSnapshots extends NodeAction {
         @Option(
                 names = {"-nt", "--no-ttl"},
-                description = "Leave out those that expire.")
+                description = "Omit snapshots that have a TTL.")
         private boolean noTtl;
 
         @Override
@@ -185,26 +188,27 @@ final class SnapshotCommands {
         @Option(
                 names = {"-t", "--tag"},
                 paramLabel = "TAG",
-                description = "Those of this name.")
+                description = "Delete the snapshots with this name.")
         private String tag = "";
 
-        @Option(names = "--all", description = "All of them.")
+        @Option(names = "--all", description = "Delete all snapshots.")
         private boolean all;
 
         @Option(
                 names = "--older-than",
                 paramLabel = "DURATION",
                 converter = TimeToLive.Converter.class,
-                description = "With --all: those that were made before so long: 30m, 4h, 7d.")
+                description = "With --all: only snapshots older than this, such as 30m, 4h or 7d.")
         private TimeToLive olderThan = new TimeToLive("", -1);
 
         @Option(
                 names = "--older-than-timestamp",
                 paramLabel = "INSTANT",
-                description = "With --all: those that were made before 2022-12-03T10:15:30Z.")
+                description =
+                        "With --all: only snapshots taken before this time, such as 2022-12-03T10:15:30Z.")
         private String olderThanTimestamp = "";
 
-        @Parameters(paramLabel = "KEYSPACE", description = "Only of these; none are all.")
+        @Parameters(paramLabel = "KEYSPACE", description = "The keyspaces (default: all).")
         private List<String> keyspaces = new ArrayList<>();
 
         @Override
@@ -317,9 +321,9 @@ final class SnapshotCommands {
     @Command(
             name = "discard",
             description = {
-                "Give up a damaged SSTable: it leaves the table, and is kept in its lost+found.",
-                "Deletions that were in it are forgotten, too. What \"helenus sstable scrub\" has",
-                "saved of it comes back with \"import\"."
+                "Remove a corrupt SSTable from its table and move it to lost+found.",
+                "Its tombstones are lost too, so deleted data can reappear. Use \"import\" to add",
+                "the rows that \"helenus sstable scrub\" has salvaged."
             })
     static final class Discard extends NodeAction {
         @Parameters(index = "0", paramLabel = "KEYSPACE")
@@ -328,7 +332,7 @@ final class SnapshotCommands {
         @Parameters(index = "1", paramLabel = "TABLE")
         private String table = "";
 
-        @Parameters(index = "2", paramLabel = "FILE", description = "As 7.sst.")
+        @Parameters(index = "2", paramLabel = "FILE", description = "The file name, such as 7.sst.")
         private String file = "";
 
         @Override
@@ -348,9 +352,9 @@ final class SnapshotCommands {
     @Command(
             name = "import",
             description = {
-                "Take in SSTables: of a snapshot, a backup, or another table with the same columns.",
-                "They are checked first, and moved unless --copy-data is given."
-                        + " The table keeps what it has; of each value the later one counts, as ever."
+                "Import SSTables from a snapshot, a backup, or a table with the same columns.",
+                "The files are verified, then moved unless --copy-data is given. They are "
+                        + "merged with the table's data, and the latest timestamp wins."
             })
     static final class Import extends NodeAction {
         @Parameters(index = "0", paramLabel = "KEYSPACE")
@@ -363,17 +367,17 @@ final class SnapshotCommands {
                 index = "2..*",
                 arity = "1..*",
                 paramLabel = "PATH",
-                description = "A directory with SSTables, or one of them.")
+                description = "A directory of SSTables, or one SSTable.")
         private List<String> directories = new ArrayList<>();
 
         @Option(
                 names = {"-r", "--keep-repaired"},
-                description = "Believe what repair once vouched for.")
+                description = "Keep the repaired status of the SSTables.")
         private boolean keepRepaired;
 
         @Option(
                 names = {"-v", "--no-verify"},
-                description = "Check the files' checksums only.")
+                description = "Verify only the checksums.")
         private boolean noVerify;
 
         @Option(
@@ -385,7 +389,7 @@ final class SnapshotCommands {
 
         @Option(
                 names = {"-p", "--copy-data"},
-                description = "Leave the files where they are, too.")
+                description = "Copy the files instead of moving them.")
         private boolean copy;
 
         @Override
@@ -424,7 +428,7 @@ final class SnapshotCommands {
     }
 
     /// `statusbackup`
-    @Command(name = "statusbackup", description = "Print whether flushed files are kept.")
+    @Command(name = "statusbackup", description = "Print whether incremental backups are enabled.")
     static final class StatusBackup extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -438,7 +442,7 @@ final class SnapshotCommands {
     }
 
     /// `enablebackup`
-    @Command(name = "enablebackup", description = "Keep flushed files also in backups.")
+    @Command(name = "enablebackup", description = "Enable incremental backups.")
     static final class EnableBackup extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -447,7 +451,7 @@ final class SnapshotCommands {
     }
 
     /// `disablebackup`
-    @Command(name = "disablebackup", description = "Keep no more flushed files in backups.")
+    @Command(name = "disablebackup", description = "Disable incremental backups.")
     static final class DisableBackup extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {

@@ -15,20 +15,17 @@ final class TableCommands {
     private TableCommands() {}
 
     /// `tablestats`
-    @Command(
-            name = "tablestats",
-            aliases = "cfstats",
-            description = "Print what tables consist of.")
+    @Command(name = "tablestats", aliases = "cfstats", description = "Print table statistics.")
     static final class TableStats extends NodeAction {
         /// As Cassandra has it, whatever `min_threshold` is.
         private static final long FLUSHED_MAX = 4;
 
-        @Parameters(paramLabel = "KEYSPACE[.TABLE]", description = "None are all.")
+        @Parameters(paramLabel = "KEYSPACE[.TABLE]", description = "Default: all.")
         private List<String> names = new ArrayList<>();
 
         @Option(
                 names = {"-H", "--human-readable"},
-                description = "Bytes as KiB, MiB, GiB, TiB.")
+                description = "Print sizes in KiB, MiB, GiB or TiB.")
         private boolean human;
 
         @Override
@@ -158,7 +155,9 @@ final class TableCommands {
     }
 
     /// `rebuild_index`
-    @Command(name = "rebuild_index", description = "Make indexes anew out of their table's files.")
+    @Command(
+            name = "rebuild_index",
+            description = "Rebuild secondary indexes from their table's SSTables.")
     static final class RebuildIndex extends NodeAction {
         @Parameters(index = "0", paramLabel = "KEYSPACE")
         private String keyspace = "";

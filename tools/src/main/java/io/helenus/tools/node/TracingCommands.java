@@ -14,7 +14,7 @@ final class TracingCommands {
     /// `gettraceprobability`
     @Command(
             name = "gettraceprobability",
-            description = "Print which part of all requests is traced.")
+            description = "Print the probability that a request is traced.")
     static final class GetTraceProbability extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -30,9 +30,10 @@ final class TracingCommands {
     /// `settraceprobability`
     @Command(
             name = "settraceprobability",
-            description = "Trace a part of all requests until the node ends: see system_traces.")
+            description =
+                    "Set the trace probability until the next restart; traces go to system_traces.")
     static final class SetTraceProbability extends NodeAction {
-        @Parameters(paramLabel = "VALUE", description = "From 0, none, to 1, all.")
+        @Parameters(paramLabel = "VALUE", description = "From 0 (no requests) to 1 (all requests).")
         private double value;
 
         @Override

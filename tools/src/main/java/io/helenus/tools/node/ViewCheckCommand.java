@@ -10,7 +10,7 @@ import picocli.CommandLine.Parameters;
 /// `viewcheck`: ends with 1 if the view differed from its table and was not repaired.
 @Command(
         name = "viewcheck",
-        description = "Compare a materialized view with its table, row by row.")
+        description = "Compare a materialized view with its base table, row by row.")
 final class ViewCheckCommand extends NodeAction {
     @Parameters(
             arity = "1..2",
@@ -18,7 +18,9 @@ final class ViewCheckCommand extends NodeAction {
             description = "The view.")
     private List<String> names = List.of();
 
-    @Option(names = "--repair", description = "Make the view what its table says.")
+    @Option(
+            names = "--repair",
+            description = "Correct the view rows that differ from the base table.")
     private boolean isRepairing;
 
     private String[] view() {
