@@ -4,7 +4,7 @@
 /// turn of the partition, and writes what it says along ([io.helenus.engine.coordinator]). Reads the base table, knows
 /// nothing of logs or nodes. Any thread.
 ///
-/// # Why a view cannot drift
+/// # Why updates can be applied in any order
 ///
 /// A row of a view holds the cells and deletions of the base row as they are there: with their timestamps, expiries and
 /// all. Both tables reconcile them by the same rules. So whatever part of the changes a row of the view has been told,
@@ -22,6 +22,9 @@
 ///   table. A row whose cell does not have the mark is not there, whatever else it has; and what is written to a row
 ///   that is there has the cell with it. When a base row comes to a row of the view, perhaps back, all that it has is
 ///   written.
+///
+/// The one exception deletes cells that a returning row no longer has. It depends on what this replica has seen, so
+/// [io.helenus.engine.view.StaleViewRows] restricts it to cells that are provably deleted.
 ///
 /// [io.helenus.engine.view.ViewCheck] compares a view with its table nevertheless, for operators who ask for it.
 ///

@@ -12,6 +12,7 @@ import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.test.simulation.Simulation;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -147,15 +148,7 @@ final class DifferentReplicasTest {
     @Test
     void aViewUpdateCrossesDataCentresUnderSimpleStrategy() {
         ViewScenario scenario = ViewScenario.first(DataCluster::hasTwoDatacenters).start();
-        DataCluster cluster = scenario.cluster;
-        cluster.schema.apply(
-                "ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
-        cluster.await(
-                "the replication has changed",
-                60,
-                () ->
-                        cluster.agreed.latest().relocations().isEmpty()
-                                && cluster.agreed.isFollowed());
+        scenario.alterToOneReplica();
 
         for (int k = 0; k < ViewScenario.KEYS; k++) {
             scenario.run("UPDATE base SET g = %d WHERE k = %d".formatted(k + 1, k));
@@ -164,6 +157,42 @@ final class DifferentReplicasTest {
         assertThat(scenario.rows("by_g"))
                 .hasSize(ViewScenario.KEYS)
                 .isEqualTo(scenario.rows("base"));
+    }
+
+    /// Former replicas keep their outdated rows until a cleanup.
+    @Test
+    void aViewBuildSkipsRowsThatANodeNoLongerReplicates() {
+        ViewScenario scenario = ViewScenario.first(cluster -> !cluster.hasTwoDatacenters()).start();
+        DataCluster cluster = scenario.cluster;
+        scenario.run("UPDATE base SET g = 1 WHERE k IN (1, 2, 3, 4)");
+        scenario.alterToOneReplica();
+        scenario.run("UPDATE base SET g = 2 WHERE k IN (1, 2, 3, 4)");
+        for (DataNode node : cluster.nodes) { // as if the view were new
+            var _ = table(node, "by_g").truncate();
+        }
+        cluster.simulation.runFor(SECOND);
+        assertThat(scenario.rows("by_g")).isEmpty();
+
+        for (DataNode node : cluster.nodes) {
+            var _ =
+                    requireNonNull(node.process())
+                            .coordinator()
+                            .tellFollower(
+                                    table(node, "base"),
+                                    table(node, "by_g").name().id(),
+                                    new byte[Long.BYTES],
+                                    node.schema().epoch());
+        }
+        cluster.simulation.runFor(SECOND);
+
+        assertThat(scenario.rows("by_g")).hasSize(4).isEqualTo(scenario.rows("base"));
+    }
+
+    private static TableStore table(DataNode node, String name) {
+        return requireNonNull(node.process()).storage().engine().tables().stream()
+                .filter(table -> table.name().table().equals(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     @Test
@@ -238,6 +267,17 @@ final class DifferentReplicasTest {
             Answer answer = client.read(Query.of(ALL, statement));
             cluster.simulation.runFor(SECOND);
             return answer.toString();
+        }
+
+        void alterToOneReplica() {
+            cluster.schema.apply(
+                    "ALTER KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+            cluster.await(
+                    "the replication has changed",
+                    60,
+                    () ->
+                            cluster.agreed.latest().relocations().isEmpty()
+                                    && cluster.agreed.isFollowed());
         }
 
         void flush() {

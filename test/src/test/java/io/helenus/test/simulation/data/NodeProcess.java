@@ -79,6 +79,7 @@ final class NodeProcess {
     private long pausedUntil;
     private boolean isClosed; // to clients
     private @Nullable ClientPort clients;
+    private @Nullable Coordinator started;
     private @Nullable Hints hints;
     private @Nullable ClusterReplicas replicas;
     private @Nullable FollowedCluster followed;
@@ -252,6 +253,7 @@ final class NodeProcess {
                                 cluster.timeouts(),
                                 threads,
                                 task -> later(0, () -> onDisk(task))));
+        started = coordinator;
         QueryProcessor queries = queries(catalog, coordinator);
         IssuedTimestamps timestamps = IssuedTimestamps.open(node.disk.metadata(METADATA));
         queries.startTimestampsAfter(timestamps.latest());
@@ -509,6 +511,10 @@ final class NodeProcess {
                 transport.receiver().onMessage(from, message, () -> {});
             }
         });
+    }
+
+    Coordinator coordinator() {
+        return Objects.requireNonNull(started);
     }
 
     ClientPort clients() {
