@@ -6,17 +6,13 @@ import io.helenus.engine.coordinator.clock.ClockProbe;
 import io.helenus.engine.coordinator.paxos.Ballots;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.hints.Hints;
-import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.RequestFailure;
-import io.helenus.engine.messaging.ResponseHandler;
 import io.helenus.engine.storage.Followers;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageFullException;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
-import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -24,7 +20,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -44,12 +39,12 @@ public final class Coordinator {
     private final SpreadWrites spreadWrites;
     private final SpreadCounters spreadCounters;
     private final PaxosRequests paxos;
-    private final LateWrites late;
+    private final HintSender hintSender;
+    private final LoggedBatches loggedBatches;
     private final Batchlog batchlog;
     private final CoordinatorEnvironment environment;
     private final ReplicaServer server;
     private final DurabilityBarrier barrier;
-    private volatile boolean isLeaving;
 
     /// @param environment what it works with beside storage
     public Coordinator(StorageEngine storage, CoordinatorEnvironment environment) {
@@ -60,7 +55,13 @@ public final class Coordinator {
         counterClock = new CounterClock(environment.hostId(), environment.wallMicros());
         environment.clock().track(counterClock);
         barrier = new DurabilityBarrier(storage, environment);
-        counters = new CounterWrites(this, queues, counterClock, environment.queued());
+        counters =
+                new CounterWrites(
+                        this::newReads,
+                        this::readFailed,
+                        queues,
+                        counterClock,
+                        environment.queued());
         replicas = environment.replicas();
         RangeServer ranges = new RangeServer(storage, environment.readers());
         followed = new FollowedWrites(storage, environment.queued(), environment.wallMicros());
@@ -84,7 +85,8 @@ public final class Coordinator {
                         environment.random());
         LongSupplier wallMicros = environment.wallMicros();
         RandomGenerator random = environment.random();
-        late = new LateWrites(calls, environment.tables(), wallMicros);
+        LateWrites late = new LateWrites(calls, environment.tables(), wallMicros);
+        hintSender = new HintSender(storage, replicas, calls, late, wallMicros, random);
         batchlog =
                 new Batchlog(
                         storage,
@@ -99,9 +101,8 @@ public final class Coordinator {
                 new FollowingReplicas(storage, calls, batchlog, environment.tables(), batchIds),
                 batchlog,
                 batchIds);
-        spreadWrites =
-                new SpreadWrites(
-                        calls, new LoggedBatches(calls, batchlog, replicas, batchIds, random));
+        spreadWrites = new SpreadWrites(calls);
+        loggedBatches = new LoggedBatches(calls, batchlog, replicas, batchIds, random);
         spreadCounters = new SpreadCounters(calls, counters, spreadWrites, environment.tables());
         PaxosServer ballots =
                 new PaxosServer(
@@ -125,9 +126,10 @@ public final class Coordinator {
                         admission,
                         writes,
                         ranges,
-                        spreadCounters,
-                        ballots,
-                        batchlog,
+                        new ReplicaServer.Protocols(
+                                spreadCounters::serve,
+                                request -> ballots.ask(request.bytes(), request),
+                                request -> batchlog.take(request.bytes(), request)),
                         environment.missed(),
                         environment.epochs(),
                         environment.nanoTime());
@@ -150,7 +152,7 @@ public final class Coordinator {
     ///
     /// @return complete when nothing is left
     public CompletionStage<Void> handOver(Hints hints) {
-        isLeaving = true;
+        hintSender.leave();
         return new Handover(
                         batchlog,
                         hints,
@@ -161,87 +163,9 @@ public final class Coordinator {
                 .begin();
     }
 
-    /// Gives a replica a write that was kept for it, without the tables that were truncated or dropped since. See
-    /// [Hints.Delivery] for who gets it if that is no replica any more, or away.
-    ///
-    /// @param payload as [MissedWrites#keep] got it
-    /// @param begunMillis when the write began, in milliseconds since 1970
+    /// Replays one hint; see [Hints.Delivery].
     public void deliver(UUID host, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
-        if (!replicas.areKnown()) {
-            answer.notNow();
-            return;
-        }
-        long begunMicros = TimeUnit.MILLISECONDS.toMicros(begunMillis);
-        ByteBuffer left =
-                WritePayload.without(payload, table -> truncatedAtMicros(table) >= begunMicros);
-        if (left == null) {
-            answer.taken();
-            return;
-        }
-        if (isLeaving) { // this node's copy is about to be gone
-            left = WritePayload.withFsync(left);
-        }
-        ReplicaNode node = replicas.node(host);
-        if (node == null || !late.isPlaceOf(node, left)) {
-            late.write(
-                    left,
-                    begunMicros,
-                    outcome -> {
-                        if (outcome == LateWrites.Outcome.NOT_YET) {
-                            answer.notNow();
-                        } else {
-                            answer.taken();
-                        }
-                    });
-        } else if (isLeaving && !node.isUp()) {
-            passOn(node, left, begunMillis, answer);
-        } else {
-            calls.write(
-                    node,
-                    WritePayload.late(left, environment.wallMicros().getAsLong() - begunMicros),
-                    calls.timeouts().write().toNanos(),
-                    new Delivered(answer));
-        }
-    }
-
-    /// Has another node keep a write for a replica that is away.
-    private void passOn(ReplicaNode to, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
-        List<ReplicaNode> keepers = replicas.keepersFor(to);
-        int seconds = late.secondsLeft(payload, TimeUnit.MILLISECONDS.toMicros(begunMillis));
-        if (seconds <= 0) {
-            answer.taken(); // it is too old
-        } else if (keepers.isEmpty()) {
-            answer.notNow();
-        } else {
-            byte[] bytes = new byte[payload.remaining()];
-            payload.duplicate().get(bytes);
-            calls.keepAt(
-                    keepers.get(environment.random().nextInt(keepers.size())),
-                    to,
-                    bytes,
-                    begunMillis,
-                    seconds,
-                    calls.timeouts().write().toNanos(),
-                    new Delivered(answer));
-        }
-    }
-
-    /// What a replica says to a write that was kept for it.
-    private record Delivered(Hints.Answer answer) implements ResponseHandler {
-        @Override
-        public void onResponse(Endpoint from, Message response) {
-            answer.taken();
-        }
-
-        @Override
-        public void onFailure(Endpoint from, RequestFailure failure) {
-            if (failure.code() == ReplicaServer.UNKNOWN_TABLE
-                    || failure.code() == ReplicaServer.NOT_KEPT) {
-                answer.refused(failure.text());
-            } else {
-                answer.notNow();
-            }
-        }
+        hintSender.deliver(host, payload, begunMillis, answer);
     }
 
     /// Tells a materialized view, or another follower, of the next rows that its table has on this node.
@@ -252,12 +176,6 @@ public final class Coordinator {
     public CompletionStage<Followers.Existing> tellFollower(
             TableStore table, UUID follower, byte[] from, long schemaEpoch) {
         return followed.tell(table, follower, from, schemaEpoch);
-    }
-
-    /// Every node hears of a truncation. A table that is gone has been truncated for good.
-    private long truncatedAtMicros(UUID table) {
-        TableStore store = storage.table(table);
-        return store == null ? Long.MAX_VALUE : store.truncatedAtMicros();
     }
 
     /// The wall clock, which also decides whether this node may coordinate requests.
@@ -323,7 +241,9 @@ public final class Coordinator {
     public boolean write(MutationBatch batch, WriteEnd end) {
         end.with(failures);
         if (!batch.isHereOnly()) {
-            return spreadWrites.write(batch, end);
+            return end.type() == WriteType.BATCH
+                    ? loggedBatches.write(batch, end)
+                    : spreadWrites.write(batch, end);
         }
         return writeAlone(batch, false, end);
     }

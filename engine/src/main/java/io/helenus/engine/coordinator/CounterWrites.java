@@ -1,6 +1,7 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.engine.coordinator.PartitionQueues.Turn;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -12,6 +13,8 @@ import java.io.UncheckedIOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /// Adds to counters: in the turn of their partitions, what this node has counted is read, added to, and
 /// written as one ordinary mutation. All of it happens within the call if the partitions are free and memory
@@ -26,19 +29,23 @@ final class CounterWrites {
 
     private static final int READS_BYTES_KEPT = 1 << 20;
 
-    private final Coordinator coordinator;
+    private final Supplier<Reads> newReads;
+    private final BiFunction<RuntimeException, ConsistencyLevel, CqlException> readFailed;
     private final PartitionQueues queues;
     private final CounterClock clock;
     private final Executor executor;
     private final Queue<Reads> idleReads = new ConcurrentLinkedQueue<>();
 
+    /// @param readFailed turns a failed local read into the client's error
     /// @param executor may wait for a disk
     CounterWrites(
-            Coordinator coordinator,
+            Supplier<Reads> newReads,
+            BiFunction<RuntimeException, ConsistencyLevel, CqlException> readFailed,
             PartitionQueues queues,
             CounterClock clock,
             Executor executor) {
-        this.coordinator = coordinator;
+        this.newReads = newReads;
+        this.readFailed = readFailed;
         this.queues = queues;
         this.clock = clock;
         this.executor = executor;
@@ -64,7 +71,7 @@ final class CounterWrites {
 
     private Reads takeReads() {
         Reads idle = idleReads.poll();
-        return idle == null ? coordinator.newReads() : idle;
+        return idle == null ? newReads.get() : idle;
     }
 
     /// @param end has been told how to name failures
@@ -111,7 +118,7 @@ final class CounterWrites {
         try {
             resolved = reads.increments().resolve(increments, clock, mode);
         } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
-            throw coordinator.readFailed(e, end.consistency());
+            throw readFailed.apply(e, end.consistency());
         }
         return shards.write(resolved, end);
     }

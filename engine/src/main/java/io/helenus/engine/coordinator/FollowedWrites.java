@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// These turns are not those of conditional writes and counters: whoever has one of those may write, and then waits for
 /// one of these, never the other way round. Any thread.
-final class FollowedWrites {
+final class FollowedWrites implements ViewMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(FollowedWrites.class);
     private static final int MICROS = 1_000_000;
 
@@ -63,9 +63,8 @@ final class FollowedWrites {
                         storage, replicas, batchlog, ids, executor, new PartitionQueues(executor));
     }
 
-    /// @param forced seen after its record has been forced
-    /// @param later told if this returns `LATER`
-    WriteOutcome write(WriteBatch batch, boolean forced, WriteCallback later) {
+    @Override
+    public WriteOutcome write(WriteBatch batch, boolean forced, WriteCallback later) {
         long[] tokens = tokens(batch);
         Turn turn = queues.tryEnter(tokens);
         if (turn == null) {
@@ -91,7 +90,8 @@ final class FollowedWrites {
 
     /// Takes all rows of a table away, and of those that follow it, between two writes. The table goes first, with a note of
     /// the others: if the process ends in between, its next start truncates these, too.
-    CompletionStage<?> truncate(TableStore table) {
+    @Override
+    public CompletionStage<?> truncate(TableStore table) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         queues.enterAll(turn -> {
             var _ =

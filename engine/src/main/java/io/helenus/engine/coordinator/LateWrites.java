@@ -1,6 +1,7 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.model.RowKeys;
@@ -19,6 +20,8 @@ import org.slf4j.LoggerFactory;
 /// Writes what should have been written some time ago to those who have its rows now: logged batches that their
 /// coordinators have left, and hints for nodes whose rows have gone elsewhere. Any thread; nothing waits.
 final class LateWrites {
+    private static final UUID PAXOS_TABLE = SystemSchema.paxos().id();
+
     private static final Logger LOG = LoggerFactory.getLogger(LateWrites.class);
 
     enum Outcome {
@@ -51,7 +54,7 @@ final class LateWrites {
         WritePayload.forEach(
                 payload,
                 (id, array, offset, length) -> {
-                    ServedTable table = PaxosRows.table().equals(id) ? null : tables.apply(id);
+                    ServedTable table = PAXOS_TABLE.equals(id) ? null : tables.apply(id);
                     if (table != null && !table.replicas().areHereOnly()) {
                         isPlace[0] &= replicas(table, array, offset, length).isSettledAt(node);
                     }
@@ -66,7 +69,7 @@ final class LateWrites {
         WritePayload.forEach(
                 payload,
                 (id, _, _, _) -> {
-                    ServedTable table = PaxosRows.table().equals(id) ? null : tables.apply(id);
+                    ServedTable table = PAXOS_TABLE.equals(id) ? null : tables.apply(id);
                     least[0] = table == null ? least[0] : Math.min(least[0], table.graceSeconds());
                 });
         return least[0] - age(begunMicros);
@@ -138,7 +141,7 @@ final class LateWrites {
 
         @Override
         public void take(UUID id, byte[] array, int offset, int length) {
-            if (PaxosRows.table().equals(id)) { // a note on the change before it
+            if (PAXOS_TABLE.equals(id)) { // a note on the change before it
                 if (last != null) {
                     last.addNote(id, array, offset, length);
                 }

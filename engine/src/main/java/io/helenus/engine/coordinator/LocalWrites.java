@@ -24,18 +24,18 @@ import java.util.function.UnaryOperator;
 /// | to a keyspace that has no other replica | nobody: the client's budget bounds it; see [WriteEnd#expiresWhen] |
 final class LocalWrites {
     private final StorageEngine storage;
-    private final FollowedWrites followed;
+    private final ViewMaintenance views;
     private final ReplicaAdmission admission;
     private final long timeoutNanos;
 
     /// @param timeoutNanos of writes that bring no deadline
     LocalWrites(
             StorageEngine storage,
-            FollowedWrites followed,
+            ViewMaintenance views,
             ReplicaAdmission admission,
             long timeoutNanos) {
         this.storage = storage;
-        this.followed = followed;
+        this.views = views;
         this.admission = admission;
         this.timeoutNanos = timeoutNanos;
     }
@@ -149,7 +149,7 @@ final class LocalWrites {
                 // somebody follows one of the tables by now
             }
         }
-        return followed.write(batch, isForced, later);
+        return views.write(batch, isForced, later);
     }
 
     /// The same with one mutation.
@@ -161,11 +161,11 @@ final class LocalWrites {
                 // as above
             }
         }
-        return followed.write(new WriteBatch().add(table, mutation), false, later);
+        return views.write(new WriteBatch().add(table, mutation), false, later);
     }
 
     /// Takes all rows of a table away, and all that follows from them.
     CompletionStage<?> truncate(TableStore table) {
-        return table.followers() == null ? table.truncate() : followed.truncate(table);
+        return table.followers() == null ? table.truncate() : views.truncate(table);
     }
 }

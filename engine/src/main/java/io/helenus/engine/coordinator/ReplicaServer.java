@@ -2,7 +2,6 @@ package io.helenus.engine.coordinator;
 
 import io.helenus.engine.coordinator.answer.AnswerDigest;
 import io.helenus.engine.coordinator.answer.ReplicaFormatException;
-import io.helenus.engine.error.CqlException;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Verb;
@@ -14,6 +13,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /// Serves the requests of other coordinators. A request is handled on the event loop where it arrives; if it has to wait,
@@ -45,13 +45,17 @@ final class ReplicaServer {
                     Verb.TRUNCATE,
                     Verb.TRACED);
 
+    /// Handlers of the protocols that are built on top of a replica. Each gets requests that have been admitted.
+    record Protocols(
+            Consumer<ReplicaRequest> counter,
+            Consumer<ReplicaRequest> paxos,
+            Consumer<ReplicaRequest> batchlog) {}
+
     private final StorageEngine storage;
     private final ReplicaAdmission admission;
     private final LocalWrites writes;
     private final RangeServer ranges;
-    private final SpreadCounters counters;
-    private final PaxosServer paxos;
-    private final Batchlog batchlog;
+    private final Protocols protocols;
     private final MissedWrites missed;
     private final ClusterEpochs epochs;
     private final LongSupplier nanoTime;
@@ -61,15 +65,11 @@ final class ReplicaServer {
             ReplicaAdmission admission,
             LocalWrites writes,
             RangeServer ranges,
-            SpreadCounters counters,
-            PaxosServer paxos,
-            Batchlog batchlog,
+            Protocols protocols,
             MissedWrites missed,
             ClusterEpochs epochs,
             LongSupplier nanoTime) {
-        this.paxos = paxos;
-        this.batchlog = batchlog;
-        this.counters = counters;
+        this.protocols = protocols;
         this.storage = storage;
         this.admission = admission;
         this.writes = writes;
@@ -158,9 +158,9 @@ final class ReplicaServer {
             case READ -> read(request);
             case READ_DIGEST -> digest(request);
             case WRITE -> writes.apply(request.bytes(), request);
-            case COUNTER -> add(request);
-            case PAXOS -> paxos.ask(request.bytes(), request);
-            case BATCH_LOG -> batchlog.take(request.bytes(), request);
+            case COUNTER -> protocols.counter().accept(request);
+            case PAXOS -> protocols.paxos().accept(request);
+            case BATCH_LOG -> protocols.batchlog().accept(request);
             case KEEP -> keep(request);
             case TRUNCATE -> truncate(request);
             default ->
@@ -256,23 +256,6 @@ final class ReplicaServer {
         public boolean isExpired() {
             return asker.isExpired();
         }
-    }
-
-    private void add(ReplicaRequest request) {
-        counters.addFor(
-                request.bytes(),
-                level ->
-                        new WriteEnd(level, WriteType.COUNTER) {
-                            @Override
-                            protected void written() {
-                                request.applied();
-                            }
-
-                            @Override
-                            protected void notWritten(CqlException failure) {
-                                request.failed(failure);
-                            }
-                        }.expiresWhen(request::isExpired));
     }
 
     private void truncate(ReplicaRequest request) {

@@ -233,11 +233,29 @@ final class SpreadCounters {
                 });
     }
 
+    /// Serves an increment that another coordinator has forwarded.
+    void serve(ReplicaRequest request) {
+        addFor(
+                request.bytes(),
+                level ->
+                        new WriteEnd(level, WriteType.COUNTER) {
+                            @Override
+                            protected void written() {
+                                request.applied();
+                            }
+
+                            @Override
+                            protected void notWritten(CqlException failure) {
+                                request.failed(failure);
+                            }
+                        }.expiresWhen(request::isExpired));
+    }
+
     /// Does what [#pass] asks for, as the replica that was chosen.
     ///
     /// @param payload the level, and mutations as [WritePayload] has them
     /// @param end made for the level; told in any case
-    void addFor(byte[] payload, Function<ConsistencyLevel, WriteEnd> end) {
+    private void addFor(byte[] payload, Function<ConsistencyLevel, WriteEnd> end) {
         ConsistencyLevel level = payload.length == 0 ? null : ConsistencyLevel.of(payload[0]);
         WriteEnd ended = end.apply(level == null ? ConsistencyLevel.ONE : level);
         List<ServedTable> served = new ArrayList<>();

@@ -12,11 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// Writes to tables whose rows are on several nodes. Any thread.
 final class SpreadWrites {
     private final ReplicaCalls calls;
-    private final LoggedBatches logged;
 
-    SpreadWrites(ReplicaCalls calls, LoggedBatches logged) {
+    SpreadWrites(ReplicaCalls calls) {
         this.calls = calls;
-        this.logged = logged;
     }
 
     /// @param end told if this returns false
@@ -30,9 +28,7 @@ final class SpreadWrites {
     /// @param end told if this returns false
     /// @return whether it is done
     boolean write(MutationBatch batch, WriteEnd end) {
-        return end.type() == WriteType.BATCH
-                ? logged.write(batch, end)
-                : write(WriteGroup.of(batch), end);
+        return write(WriteGroup.of(batch), end);
     }
 
     /// Writes what has been resolved for one row or several with the same replicas.

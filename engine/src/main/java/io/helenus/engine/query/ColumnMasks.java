@@ -5,6 +5,7 @@ import io.helenus.cql.ast.ColumnMask;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.MaskFunctions;
 import io.helenus.engine.query.function.ScalarFunction;
@@ -119,7 +120,7 @@ final class ColumnMasks {
 
         @Override
         protected Fit fitOfRow(Term.OfRow term, CqlType type) {
-            return fitOfType(column, type);
+            return Fit.of(column, type);
         }
 
         @Override

@@ -3,8 +3,6 @@ package io.helenus.engine.query.function;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.TermTypes;
-import io.helenus.engine.query.term.TermTypes.Fit;
 import io.helenus.engine.types.CqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,7 +74,7 @@ public final class Functions {
     }
 
     /// Whether a user-defined function takes these arguments: then it is meant, whatever we have of that name.
-    public boolean isOfUser(Term.FunctionCall call, TermTypes types) {
+    public boolean isOfUser(Term.FunctionCall call, ArgumentTypes types) {
         return users(call).stream()
                 .anyMatch(function -> fit(function, call.arguments(), types) != Fit.NONE);
     }
@@ -103,7 +101,7 @@ public final class Functions {
     /// The one function that fits the arguments.
     ///
     /// @param expected the type that the result has to have, or null in a select list
-    public ScalarFunction resolve(Term call, @Nullable CqlType expected, TermTypes types) {
+    public ScalarFunction resolve(Term call, @Nullable CqlType expected, ArgumentTypes types) {
         ScalarFunction function = choose(call, expected, types);
         if (expected != null && function instanceof UserAggregate) {
             throw CqlException.invalid(AGGREGATE_AS_VALUE);
@@ -111,7 +109,7 @@ public final class Functions {
         return function;
     }
 
-    private ScalarFunction choose(Term call, @Nullable CqlType expected, TermTypes types) {
+    private ScalarFunction choose(Term call, @Nullable CqlType expected, ArgumentTypes types) {
         List<Term> arguments = arguments(call);
         List<ScalarFunction> all = candidates(call, arguments, expected, types);
         if (all.isEmpty()) {
@@ -125,8 +123,8 @@ public final class Functions {
         List<ScalarFunction> weak = new ArrayList<>();
         for (ScalarFunction candidate : all) {
             if (expected != null
-                    && TermTypes.fitOfType(candidate.returnType(), expected) == Fit.NONE
-                    && !TermTypes.isStorable(candidate.returnType(), expected)) {
+                    && Fit.of(candidate.returnType(), expected) == Fit.NONE
+                    && !Fit.isStorable(candidate.returnType(), expected)) {
                 continue;
             }
             Fit fit = fit(candidate, arguments, types);
@@ -149,7 +147,7 @@ public final class Functions {
 
     /// Calls fit several types exactly if their arguments are literals. Apache Cassandra takes any of them.
     private static ScalarFunction mostNatural(
-            List<ScalarFunction> exact, List<Term> arguments, TermTypes types) {
+            List<ScalarFunction> exact, List<Term> arguments, ArgumentTypes types) {
         for (ScalarFunction function : exact.size() == 1 ? List.<ScalarFunction>of() : exact) {
             boolean isNatural = true;
             for (int i = 0; i < arguments.size() && isNatural; i++) {
@@ -170,7 +168,7 @@ public final class Functions {
     }
 
     /// The types that the result of a call may have; none if no function fits its arguments.
-    public List<CqlType> possibleTypes(Term call, CqlType expected, TermTypes types) {
+    public List<CqlType> possibleTypes(Term call, CqlType expected, ArgumentTypes types) {
         List<Term> arguments = arguments(call);
         List<CqlType> possible = new ArrayList<>();
         for (ScalarFunction candidate : candidates(call, arguments, expected, types)) {
@@ -183,7 +181,7 @@ public final class Functions {
     }
 
     private List<ScalarFunction> candidates(
-            Term call, List<Term> arguments, @Nullable CqlType expected, TermTypes types) {
+            Term call, List<Term> arguments, @Nullable CqlType expected, ArgumentTypes types) {
         List<ScalarFunction> all = new ArrayList<>(users(call));
         all.addAll(builtIn(call, arguments, expected, types, !all.isEmpty()));
         return all;
@@ -194,7 +192,7 @@ public final class Functions {
             Term call,
             List<Term> arguments,
             @Nullable CqlType expected,
-            TermTypes types,
+            ArgumentTypes types,
             boolean hasOthers) {
         try {
             return builtIn(call, arguments, expected, types);
@@ -207,7 +205,7 @@ public final class Functions {
     }
 
     private List<ScalarFunction> builtIn(
-            Term call, List<Term> arguments, @Nullable CqlType expected, TermTypes types) {
+            Term call, List<Term> arguments, @Nullable CqlType expected, ArgumentTypes types) {
         return switch (call) {
             case Term.Arithmetic(_, var operator, _) -> Operators.of(operator);
             case Term.Negation _ -> Operators.negations();
@@ -234,7 +232,8 @@ public final class Functions {
         return name.keyspace() == null || name.keyspace().text().equals("system");
     }
 
-    private static CqlException unknown(Term call, @Nullable CqlType expected, TermTypes types) {
+    private static CqlException unknown(
+            Term call, @Nullable CqlType expected, ArgumentTypes types) {
         if (call instanceof Term.Cast cast) {
             return CqlException.invalid(
                     "%s cannot be cast to %s"
@@ -249,7 +248,8 @@ public final class Functions {
                         .formatted(name));
     }
 
-    private static void requireFit(ScalarFunction function, List<Term> arguments, TermTypes types) {
+    private static void requireFit(
+            ScalarFunction function, List<Term> arguments, ArgumentTypes types) {
         List<CqlType> wanted = function.argumentTypes();
         if (wanted.size() != arguments.size()) {
             throw wrongCount(function.qualifiedName(), wanted.size(), arguments.size());
@@ -274,7 +274,7 @@ public final class Functions {
                         .formatted(function, wanted, given));
     }
 
-    private static Fit fit(ScalarFunction function, List<Term> arguments, TermTypes types) {
+    private static Fit fit(ScalarFunction function, List<Term> arguments, ArgumentTypes types) {
         List<CqlType> wanted = function.argumentTypes();
         if (wanted.size() != arguments.size()) {
             return Fit.NONE;
@@ -286,7 +286,7 @@ public final class Functions {
         return worst;
     }
 
-    private static Fit fit(ScalarFunction function, int index, Term argument, TermTypes types) {
+    private static Fit fit(ScalarFunction function, int index, Term argument, ArgumentTypes types) {
         CqlType wanted = function.argumentTypes().get(index);
         Fit fit = types.fit(argument, wanted);
         CqlType withCells = function.typeWithCells(index);
@@ -294,7 +294,7 @@ public final class Functions {
     }
 
     private static ScalarFunction none(
-            Term call, List<Term> arguments, List<ScalarFunction> all, TermTypes types) {
+            Term call, List<Term> arguments, List<ScalarFunction> all, ArgumentTypes types) {
         if (call instanceof Term.Arithmetic(_, var operator, _)) {
             throw CqlException.invalid(
                     "the '%s' operation is not supported between %s and %s"
@@ -313,7 +313,7 @@ public final class Functions {
             List<Term> arguments,
             List<ScalarFunction> fitting,
             @Nullable CqlType expected,
-            TermTypes types) {
+            ArgumentTypes types) {
         if (call instanceof Term.Arithmetic(_, var operator, _)) {
             boolean anyMarker = arguments.stream().anyMatch(Term.BindMarker.class::isInstance);
             if (expected != null && !anyMarker) {

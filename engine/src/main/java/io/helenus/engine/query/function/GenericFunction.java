@@ -2,7 +2,6 @@ package io.helenus.engine.query.function;
 
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.types.CqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +24,7 @@ record GenericFunction(List<Parameter> parameters, int optional, Maker maker) {
     }
 
     ScalarFunction make(
-            String name, List<Term> arguments, @Nullable CqlType expected, TermTypes types) {
+            String name, List<Term> arguments, @Nullable CqlType expected, ArgumentTypes types) {
         int count = arguments.size();
         if (count > parameters.size() || count < parameters.size() - optional) {
             throw CqlException.invalid(
@@ -60,7 +59,7 @@ record GenericFunction(List<Parameter> parameters, int optional, Maker maker) {
             List<Term> arguments,
             @Nullable CqlType expected,
             List<@Nullable CqlType> told,
-            TermTypes types) {
+            ArgumentTypes types) {
         return parameters.get(index).inference().infer(arguments.get(index), expected, told, types);
     }
 

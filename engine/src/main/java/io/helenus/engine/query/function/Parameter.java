@@ -1,7 +1,6 @@
 package io.helenus.engine.query.function;
 
 import io.helenus.cql.ast.Term;
-import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
@@ -28,7 +27,7 @@ record Parameter(String text, String wanted, Inference inference, Predicate<CqlT
                 Term argument,
                 @Nullable CqlType expected,
                 List<@Nullable CqlType> others,
-                TermTypes types);
+                ArgumentTypes types);
     }
 
     private static final Inference OWN = (argument, _, _, types) -> types.likelyType(argument);
@@ -103,8 +102,7 @@ record Parameter(String text, String wanted, Inference inference, Predicate<CqlT
                 },
                 type ->
                         Arrays.stream(accepted)
-                                .anyMatch(wanted ->
-                                        TermTypes.fitOfType(type, wanted) != TermTypes.Fit.NONE));
+                                .anyMatch(wanted -> Fit.of(type, wanted) != Fit.NONE));
     }
 
     /// The same type as that of another argument, if this one does not tell its own.

@@ -2,6 +2,7 @@ package io.helenus.engine.query.select;
 
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.types.CqlType;
@@ -79,10 +80,10 @@ final class AggregateBinder {
         @Nullable CqlType best = null;
         List<CqlType> fitting = new ArrayList<>();
         for (CqlType type : arguments.size() == 1 ? NumberSum.types() : List.<CqlType>of()) {
-            TermTypes.Fit fit = types.fit(arguments.getFirst(), type);
-            if (fit == TermTypes.Fit.EXACT) {
+            Fit fit = types.fit(arguments.getFirst(), type);
+            if (fit == Fit.EXACT) {
                 best = type;
-            } else if (fit != TermTypes.Fit.NONE) {
+            } else if (fit != Fit.NONE) {
                 fitting.add(type);
             }
         }

@@ -1,6 +1,7 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.cql.ast.Term;
+import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.query.term.TypeResolver;
@@ -41,12 +42,12 @@ final class SelectTypes extends TermTypes {
 
     @Override
     protected Fit fitOfRow(Term.OfRow term, CqlType type) {
-        return fitOfType(binder.bindOnce(term).type(), type);
+        return Fit.of(binder.bindOnce(term).type(), type);
     }
 
     @Override
     protected Fit fitOfCall(Term call, CqlType type) {
-        return fitOfType(binder.bindOnce(call).type(), type);
+        return Fit.of(binder.bindOnce(call).type(), type);
     }
 
     @Override

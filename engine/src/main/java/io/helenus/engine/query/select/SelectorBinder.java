@@ -6,6 +6,7 @@ import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.Operators;
 import io.helenus.engine.query.function.ScalarFunction;
@@ -14,7 +15,6 @@ import io.helenus.engine.query.function.UserFunction;
 import io.helenus.engine.query.plan.WhereAnalyzer;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.TermBinder;
-import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -132,7 +132,7 @@ final class SelectorBinder {
         if (type == null) {
             throw noType(term);
         }
-        if (exact == null && types.fit(term, type) == TermTypes.Fit.NONE) {
+        if (exact == null && types.fit(term, type) == Fit.NONE) {
             throw CqlException.invalid(
                     "%s is not of the expected type: %s".formatted(name(term), type.cqlName()));
         }
@@ -194,7 +194,7 @@ final class SelectorBinder {
     /// `(type) value`: says which type is meant, and converts nothing.
     private Selector hint(Term.TypeHint hint) {
         CqlType type = binder.types().resolve(hint.type()).freeze();
-        if (types.fit(hint.term(), type) == TermTypes.Fit.NONE) {
+        if (types.fit(hint.term(), type) == Fit.NONE) {
             throw CqlException.invalid(
                     "Cannot assign value %s to %s of type %s"
                             .formatted(name(hint), name(hint), type.cqlName()));

@@ -5,9 +5,9 @@ import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.ScalarFunction;
-import io.helenus.engine.query.term.TermTypes.Fit;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.ListType;
@@ -308,7 +308,7 @@ public final class TermBinder {
     /// A call whose arguments do not depend on a row, as the value of `receiver`.
     private ValueTerm call(Term call, ColumnSpec receiver) {
         ScalarFunction function = functions.resolve(call, receiver.type(), terms);
-        if (!TermTypes.isStorable(function.returnType(), receiver.type())) {
+        if (!Fit.isStorable(function.returnType(), receiver.type())) {
             throw CqlException.invalid(
                     "Type error: cannot assign result of %s (type %s) to %s (type %s)"
                             .formatted(

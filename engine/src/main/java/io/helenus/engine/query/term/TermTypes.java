@@ -3,6 +3,8 @@ package io.helenus.engine.query.term;
 import io.helenus.cql.CqlFormatter;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.function.ArgumentTypes;
+import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// What can be told of terms before it is known where their values go: overloads of functions are chosen by
 /// it, as Apache Cassandra does. This one is for values; a select list has its own. One for each statement
 /// being prepared.
-public class TermTypes {
+public class TermTypes implements ArgumentTypes {
     private static final BigDecimal DOUBLE_MAX = BigDecimal.valueOf(Double.MAX_VALUE);
 
     /// Of no `bigint` the text is longer.
@@ -42,18 +44,6 @@ public class TermTypes {
     /// The same for the types that calls have by themselves; null for those that have none.
     private final IdentityHashMap<Term, @Nullable CqlType> resultTypes = new IdentityHashMap<>();
 
-    /// How well a term fits a type.
-    public enum Fit {
-        EXACT,
-        WEAK,
-        NONE;
-
-        /// That of two terms together.
-        public Fit and(Fit other) {
-            return compareTo(other) >= 0 ? this : other;
-        }
-    }
-
     public TermTypes(TypeResolver resolver, Functions functions) {
         this.resolver = resolver;
         this.functions = functions;
@@ -67,7 +57,7 @@ public class TermTypes {
         return resolver.resolve(hint.type());
     }
 
-    /// As messages show it.
+    @Override
     public String text(Term term) {
         return switch (term) {
             case Term.BindMarker _ -> "?";
@@ -77,7 +67,7 @@ public class TermTypes {
         };
     }
 
-    /// Whether the term may stand where the type is expected.
+    @Override
     public final Fit fit(Term term, CqlType type) {
         if (term instanceof Term.Literal literal) {
             return fitOfLiteral(literal, type);
@@ -115,7 +105,7 @@ public class TermTypes {
             case Term.UdtLiteral(List<Term.FieldValue> fields) ->
                     type instanceof UserType user ? fitOfFields(fields, user) : Fit.NONE;
             case Term.TupleLiteral(List<Term> elements) -> fitOfTuple(elements, type);
-            case Term.TypeHint hint -> fitAsIs(hinted(hint), type);
+            case Term.TypeHint hint -> Fit.fitAsIs(hinted(hint), type);
             case Term.FunctionCall _, Term.Cast _, Term.Arithmetic _, Term.Negation _ ->
                     fitOfCall(term, type);
             case Term.OfRow _ -> fitOfRow((Term.OfRow) term, type);
@@ -131,7 +121,7 @@ public class TermTypes {
     protected Fit fitOfCall(Term call, CqlType type) {
         try {
             CqlType returned = functions.resolve(call, type, this).returnType();
-            Fit fit = fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
+            Fit fit = Fit.fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
             return functions.isGeneric(call) ? fit.and(Fit.WEAK) : fit;
         } catch (CqlException e) {
             return fitsAnyhow(call, type) ? Fit.WEAK : Fit.NONE;
@@ -142,7 +132,7 @@ public class TermTypes {
         try {
             List<CqlType> possible = functions.possibleTypes(call, type, this);
             return possible.isEmpty()
-                    || possible.stream().anyMatch(other -> fitAsIs(other, type) != Fit.NONE);
+                    || possible.stream().anyMatch(other -> Fit.fitAsIs(other, type) != Fit.NONE);
         } catch (CqlException e) {
             return true;
         }
@@ -218,84 +208,7 @@ public class TermTypes {
         return worst;
     }
 
-    /// How well values of one type fit another. What is not frozen fits only its like.
-    public static Fit fitOfType(CqlType from, CqlType to) {
-        return fitAsIs(from, from.isMultiCell() ? to : to.freeze());
-    }
-
-    private static Fit fitAsIs(CqlType from, CqlType to) {
-        if (from.equals(to)) {
-            return Fit.EXACT;
-        }
-        return isAssignable(from, to) ? Fit.WEAK : Fit.NONE;
-    }
-
-    /// Whether a function's result may be stored in a place of the type.
-    public static boolean isStorable(CqlType returned, CqlType to) {
-        return fitAsIs(to.isMultiCell() ? returned : returned.freeze(), to) != Fit.NONE;
-    }
-
-    /// Whether a value of one type may be stored as another without a change of its bytes.
-    private static boolean isAssignable(CqlType from, CqlType to) {
-        if (from.equals(to) || to == NativeType.BLOB) {
-            return true;
-        }
-        if (to
-                instanceof
-                TupleType) { // never has cells, but takes the fields of a user type that has
-            return (from instanceof TupleType || from instanceof UserType)
-                    && isPrefix(from.subTypes(), to.subTypes());
-        }
-        if (from.isMultiCell() != to.isMultiCell()) {
-            return false;
-        }
-        return switch (to) {
-            case NativeType type -> isAssignable(from, type);
-            case ListType list ->
-                    from instanceof ListType other
-                            && isElement(other.element(), list.element(), to.isMultiCell());
-            case MapType map ->
-                    from instanceof MapType other
-                            && other.key().equals(map.key())
-                            && isElement(other.value(), map.value(), to.isMultiCell());
-            default -> false;
-        };
-    }
-
-    /// Elements with cells of their own have to be sorted alike, too.
-    private static boolean isElement(CqlType from, CqlType to, boolean hasCell) {
-        return isAssignable(from, to)
-                && (!hasCell
-                        || from.equals(to)
-                        || from == NativeType.ASCII
-                        || from == NativeType.TEXT);
-    }
-
-    private static boolean isAssignable(CqlType from, NativeType to) {
-        return switch (to) {
-            case TEXT -> from == NativeType.ASCII;
-            case UUID -> from == NativeType.TIMEUUID;
-            case BIGINT -> from == NativeType.TIMESTAMP;
-            case TIMESTAMP, TIME -> from == NativeType.BIGINT;
-            case DATE -> from == NativeType.INT;
-            case VARINT ->
-                    from == NativeType.INT
-                            || from == NativeType.BIGINT
-                            || from == NativeType.TIMESTAMP;
-            default -> false;
-        };
-    }
-
-    private static boolean isPrefix(List<CqlType> from, List<CqlType> to) {
-        for (int i = 0; i < from.size(); i++) {
-            if (i == to.size() || !isAssignable(from.get(i), to.get(i))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /// The type that the term has wherever it stands, or null: literals and markers have none.
+    @Override
     public @Nullable CqlType exactType(Term term) {
         return switch (term) {
             case Term.Null _, Term.BindMarker _, Term.Literal _, Term.ListLiteral _ -> null;
@@ -331,7 +244,7 @@ public class TermTypes {
         return type;
     }
 
-    /// The type that a function of any type takes the term for, or null if it has to be told.
+    @Override
     public @Nullable CqlType likelyType(Term term) {
         return switch (term) {
             case Term.Literal literal -> preferred(literal);
@@ -377,7 +290,7 @@ public class TermTypes {
             }
         }
         for (CqlType type : types) {
-            if (types.stream().allMatch(other -> fitOfType(other, type) != Fit.NONE)) {
+            if (types.stream().allMatch(other -> Fit.of(other, type) != Fit.NONE)) {
                 return type;
             }
         }

@@ -142,7 +142,7 @@ record PlantedMistake(
                         ": clock.next();"),
                 new PlantedMistake(
                         "a hint outlives the truncation of its table",
-                        "coordinator/Coordinator.java",
+                        "coordinator/HintSender.java",
                         "truncatedAtMicros(table) >= begunMicros",
                         "truncatedAtMicros(table) < 0"));
     }

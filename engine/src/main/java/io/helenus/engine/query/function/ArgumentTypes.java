@@ -1,0 +1,20 @@
+package io.helenus.engine.query.function;
+
+import io.helenus.cql.ast.Term;
+import io.helenus.engine.types.CqlType;
+import org.jspecify.annotations.Nullable;
+
+/// What overload resolution needs to know about the arguments of a call.
+public interface ArgumentTypes {
+    /// The term as error messages show it.
+    String text(Term term);
+
+    /// How well the term fits where the type is expected.
+    Fit fit(Term term, CqlType type);
+
+    /// The type that the term has wherever it stands, or null: literals and markers have none.
+    @Nullable CqlType exactType(Term term);
+
+    /// The type that a generic function infers for the term, or null if it needs a cast.
+    @Nullable CqlType likelyType(Term term);
+}
