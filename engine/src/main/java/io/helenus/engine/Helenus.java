@@ -4,6 +4,7 @@ import io.helenus.engine.bulk.BulkEnvironment;
 import io.helenus.engine.bulk.RowClock;
 import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
+import io.helenus.engine.cluster.identity.SeedNames;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
@@ -25,11 +26,13 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.detector.DetectorSettings;
 import io.helenus.gossip.exchange.GossipSettings;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -163,7 +166,15 @@ public final class Helenus implements AutoCloseable {
                         settings.texts(),
                         death),
                 new ClusterOptions(
-                        settings.seeds().stream().map(Endpoint::of).toList(),
+                        settings.seeds().stream()
+                                .filter(seed -> !seed.isUnresolved())
+                                .map(Endpoint::of)
+                                .toList(),
+                        new SeedNames(
+                                settings.seeds().stream()
+                                        .filter(InetSocketAddress::isUnresolved)
+                                        .toList(),
+                                name -> List.of(InetAddress.getAllByName(name))),
                         GossipSettings.DEFAULT.withDetector(
                                 DetectorSettings.DEFAULT.withConvictThreshold(
                                         settings.phiConvictThreshold())),

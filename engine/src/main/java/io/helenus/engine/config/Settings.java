@@ -312,14 +312,18 @@ public final class Settings {
         return values.get(Setting.STORAGE_PORT);
     }
 
-    /// Nodes that are asked at the start who is in the cluster.
+    /// Nodes that are asked at the start who is in the cluster. A seed that is given by name is
+    /// unresolved: the node looks it up, repeatedly.
     public List<InetSocketAddress> seeds() {
         return values.get(Setting.SEEDS).stream()
-                .map(seed ->
-                        seed.getPort() == 0
-                                ? new InetSocketAddress(seed.getAddress(), storagePort())
-                                : seed)
+                .map(seed -> seed.getPort() == 0 ? withStoragePort(seed) : seed)
                 .toList();
+    }
+
+    private InetSocketAddress withStoragePort(InetSocketAddress seed) {
+        return seed.isUnresolved()
+                ? InetSocketAddress.createUnresolved(seed.getHostString(), storagePort())
+                : new InetSocketAddress(seed.getAddress(), storagePort());
     }
 
     /// How much silence makes a node count as down, as phi of the failure detector.

@@ -47,6 +47,10 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list) 
             "different IP addresses or host names of nodes, separated by commas, each with :port if"
                     + " that is not storage_port";
 
+    /// Digits and dots alone are an IPv4 address, or a mistyped one.
+    private static final Pattern HOST_NAME =
+            Pattern.compile("(?![0-9.]+$)[A-Za-z0-9_][A-Za-z0-9_.-]{0,253}");
+
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_][A-Za-z0-9_.-]*");
 
     /// Reads a text.
@@ -369,7 +373,7 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list) 
     }
 
     /// Nodes by address or name, each with its port if that is another one than usual; none is an empty
-    /// text. A port of 0 stands for the usual one.
+    /// text. A port of 0 stands for the usual one. Names stay unresolved.
     static ValueKind<List<InetSocketAddress>> nodes() {
         return new ValueKind<>(
                 (text, _) -> {
@@ -399,17 +403,20 @@ record ValueKind<T>(Reader<T> reader, Function<T, String> writer, boolean list) 
         check(bracket >= 0 && !host.isBlank(), NODES);
         try {
             int port = portGiven ? Integer.parseInt(text.substring(colon + 1)) : 0;
-            InetAddress address = InetAddress.getByName(host);
-            boolean valid = port >= (portGiven ? 1 : 0) && port <= PORT_MAX;
-            check(valid && !address.isAnyLocalAddress(), NODES);
+            check(port >= (portGiven ? 1 : 0) && port <= PORT_MAX, NODES);
+            if (HOST_NAME.matcher(host).matches()) {
+                return InetSocketAddress.createUnresolved(host, port);
+            }
+            InetAddress address = InetAddress.ofLiteral(host);
+            check(!address.isAnyLocalAddress(), NODES);
             return new InetSocketAddress(address, port);
-        } catch (UnknownHostException | NumberFormatException e) {
+        } catch (IllegalArgumentException e) {
             throw new InvalidValueException(NODES);
         }
     }
 
     private static String nodeText(InetSocketAddress node) {
-        String host = node.getAddress().getHostAddress();
+        String host = node.getHostString();
         if (node.getPort() == 0) {
             return host;
         }

@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.transport.EventSink;
 import io.helenus.engine.transport.ServerEvent.Status;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// - `DOWN` when it cannot be reached or has closed its port for clients.
 /// - `MOVED_NODE` when it has other tokens, `REMOVED_NODE` when it has left. A client that asks for its
 ///   peers then does not find it any more.
+/// - `REMOVED_NODE` for the old address and `NEW_NODE` for the new one when its address for clients changes.
 ///
 /// None comes twice in a row. Nodes that are there already when this one starts are not new. Any thread;
 /// publishing never waits.
@@ -80,8 +82,12 @@ final class ClusterEvents implements GossipListener {
 
     private void member(ClusterNode node, boolean first) {
         Watched watched = nodes.get(node.hostId());
+        if (watched != null && hasNewAddress(watched.node, node)) {
+            removed(watched);
+            watched = null;
+        }
         if (watched == null) {
-            watched = new Watched(node, first);
+            watched = new Watched(node, first && !PlaceholderAddress.matches(node.endpoint()));
             nodes.put(node.hostId(), watched);
         } else {
             boolean moved = !watched.node.tokens().equals(node.tokens());
@@ -91,6 +97,10 @@ final class ClusterEvents implements GossipListener {
             }
         }
         look(watched);
+    }
+
+    private static boolean hasNewAddress(ClusterNode before, ClusterNode after) {
+        return !before.nativeEndpoint().address().equals(after.nativeEndpoint().address());
     }
 
     private void removed(Watched watched) {

@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.agreement.AgreementSettings;
+import io.helenus.engine.cluster.identity.SeedNames;
 import io.helenus.engine.coordinator.RequestTimeouts;
 import io.helenus.engine.hints.HintsOptions;
 import io.helenus.engine.messaging.MessagingOptions;
@@ -13,6 +14,7 @@ import java.util.Objects;
 /// What a node has to do with others.
 ///
 /// @param seeds nodes that are asked at the start who is in the cluster; the node itself may be one
+/// @param seedNames further seeds, given by host name
 /// @param messaging limits of what nodes send each other
 /// @param agreement times and limits of how nodes agree on metadata
 /// @param broadcast where others are told to connect
@@ -23,6 +25,7 @@ import java.util.Objects;
 /// @param timeouts how long requests wait for other nodes
 public record ClusterOptions(
         List<Endpoint> seeds,
+        SeedNames seedNames,
         GossipSettings gossip,
         MessagingOptions messaging,
         AgreementSettings agreement,
@@ -37,6 +40,7 @@ public record ClusterOptions(
 
     public ClusterOptions {
         seeds = List.copyOf(seeds);
+        Objects.requireNonNull(seedNames, "seedNames");
         Objects.requireNonNull(gossip, "gossip");
         Objects.requireNonNull(messaging, "messaging");
         Objects.requireNonNull(agreement, "agreement");
@@ -44,6 +48,30 @@ public record ClusterOptions(
         Objects.requireNonNull(snitch, "snitch");
         Objects.requireNonNull(hints, "hints");
         Objects.requireNonNull(timeouts, "timeouts");
+    }
+
+    /// With all seeds given by address.
+    public ClusterOptions(
+            List<Endpoint> seeds,
+            GossipSettings gossip,
+            MessagingOptions messaging,
+            AgreementSettings agreement,
+            BroadcastAddresses broadcast,
+            long streamBytesPerSecond,
+            String snitch,
+            HintsOptions hints,
+            RequestTimeouts timeouts) {
+        this(
+                seeds,
+                SeedNames.NONE,
+                gossip,
+                messaging,
+                agreement,
+                broadcast,
+                streamBytesPerSecond,
+                snitch,
+                hints,
+                timeouts);
     }
 
     /// Others connect where the node listens, and hints and time-outs are the usual ones.

@@ -4,6 +4,7 @@ import io.helenus.engine.admin.ClusterView;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.gossip.Endpoint;
@@ -66,13 +67,15 @@ final class NodeCluster {
         return snitch;
     }
 
-    /// Rows of `system.peers`: all other nodes that own something.
+    /// Rows of `system.peers`: all other nodes that own something and have an address.
     List<NodeInfo> peers() {
         NodeInfo self = local.get();
         ClusterState now = state.get();
         List<NodeInfo> peers = new ArrayList<>();
         for (ClusterNode node : now.nodes().values()) {
-            if (node.state() != NodeState.JOINING && !node.hostId().equals(self.hostId())) {
+            if (node.state() != NodeState.JOINING
+                    && !node.hostId().equals(self.hostId())
+                    && !PlaceholderAddress.matches(node.endpoint())) {
                 peers.add(peer(now, node, self));
             }
         }

@@ -3,13 +3,18 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.gossip.GenerationFile;
 import io.helenus.engine.cluster.gossip.GossipEnvironment;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.gossip.LocalState;
+import io.helenus.engine.cluster.identity.AddressClaims;
+import io.helenus.engine.cluster.identity.PeerDirectory;
+import io.helenus.engine.cluster.identity.SeedResolver;
 import io.helenus.engine.messaging.Hello;
+import io.helenus.engine.messaging.HostDirectory;
 import io.helenus.engine.messaging.InternodeServer;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.NettyTransport;
@@ -22,7 +27,6 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.ClusterIdentity;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.gossip.exchange.GossipRules;
-import io.helenus.gossip.exchange.GossipSettings;
 import io.helenus.gossip.exchange.Gossiper;
 import io.helenus.gossip.exchange.NodeView;
 import io.helenus.gossip.exchange.StateKey;
@@ -32,7 +36,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -45,7 +48,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +66,9 @@ final class NodeInternode implements AutoCloseable {
     private static final int HEARD_ROUNDS = 4;
 
     private static final long SHUTDOWN_SECONDS = 2;
-    private static final long RETURN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /// Of gossip, between two lookups of the seed names.
+    private static final int RESOLVE_ROUNDS = 5;
 
     /// Who the node is, and what it says of itself.
     record Identity(
@@ -77,15 +82,17 @@ final class NodeInternode implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final LongSupplier wallMicros;
     private final RandomGenerator random;
-    private final List<GossipListener> listeners;
     private final Consumer<Messenger> requests;
     private final ScheduledThreadPoolExecutor owner;
     private final Timer timer;
+    private final SeedResolver seeds;
+    private final ScheduledThreadPoolExecutor resolving;
+    private final PeerDirectory peers;
     private @Nullable InternodeServer server; // guarded by this
     private volatile @Nullable NettyTransport transport; // made under a lock on this
     private volatile @Nullable Messenger messenger; // set by the owner
+    private volatile @Nullable AddressClaims claims; // set by the owner
     private volatile @Nullable GossipService gossip; // set by the owner
-    private volatile Set<Endpoint> members = Set.of(); // of the cluster
 
     /// @param directory of the node's metadata
     /// @param listeners hear all that gossip finds out
@@ -109,10 +116,18 @@ final class NodeInternode implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.wallMicros = wallMicros;
         this.random = random;
-        this.listeners = List.copyOf(listeners);
         this.requests = requests;
         owner = new ScheduledThreadPoolExecutor(1, NodeThreads.factory("helenus-gossip"));
         timer = NodeThreads.timer(owner);
+        seeds = new SeedResolver(options.seeds(), options.seedNames(), identity.self());
+        resolving = new ScheduledThreadPoolExecutor(1, NodeThreads.factory("helenus-seeds"));
+        peers =
+                new PeerDirectory(
+                        identity.hostId(),
+                        identity.self(),
+                        this::onOwner,
+                        new GossipEviction(),
+                        listeners);
     }
 
     /// Listens. A node without others whose port is taken serves its clients all the same.
@@ -160,6 +175,7 @@ final class NodeInternode implements AutoCloseable {
                 new NettyTransport(
                         identity.clusterName(),
                         identity.self(),
+                        new Hosts(),
                         options.messaging(),
                         server.sockets(),
                         nanoTime,
@@ -203,10 +219,12 @@ final class NodeInternode implements AutoCloseable {
         if (known != null) {
             return known;
         }
+        agreed.service().addListener((_, _) -> followAddresses());
+        followAddresses();
         GenerationFile generations = new GenerationFile(metadata.in(directory));
         Gossiper gossiper =
                 new Gossiper(
-                        settings(),
+                        SeedDiscovery.ofOneRound(options.gossip()),
                         new ClusterIdentity(identity.clusterName(), identity.partitioner(), null),
                         identity.self(),
                         identity.hostId(),
@@ -220,7 +238,7 @@ final class NodeInternode implements AutoCloseable {
                         nanoTime,
                         timer,
                         agreed.service()::epoch,
-                        endpoint -> members.contains(endpoint),
+                        endpoint -> peers.registeredAt(endpoint) != null,
                         random);
         GossipService made =
                 new GossipService(
@@ -234,15 +252,15 @@ final class NodeInternode implements AutoCloseable {
                                 wallMicros,
                                 generations,
                                 identity.local()));
-        agreed.service().connect(messages, made::isUp);
+        agreed.service().locateWith(peers::locate);
+        agreed.service().connect(messages, peers::isUp);
         made.addListener(new Epochs());
-        agreed.service().addListener((before, after) -> forgetGone(made, before, after));
-        agreed.service().addListener((_, after) -> members = endpoints(after));
-        ClusterState state = agreed.service().current();
-        if (state != null) {
-            members = endpoints(state);
-        }
-        listeners.forEach(made::addListener);
+        made.addListener(peers);
+        claims =
+                new AddressClaims(
+                        messages,
+                        agreed.service()::current,
+                        agreed.servingStop()::stopAndBlockRestart);
         requests.accept(messages);
         messages.start();
         messenger = messages;
@@ -253,51 +271,98 @@ final class NodeInternode implements AutoCloseable {
         return made;
     }
 
-    private static Set<Endpoint> endpoints(ClusterState state) {
-        return state.nodes().values().stream()
-                .map(ClusterNode::endpoint)
-                .collect(Collectors.toUnmodifiableSet());
+    /// Reads the state under the lock, so that the owner and the applier cannot reorder two of them.
+    private void followAddresses() {
+        synchronized (peers) {
+            ClusterState state = agreed.service().current();
+            if (state != null) {
+                peers.onClusterChange(state);
+            }
+        }
     }
 
-    /// Who has left, or has another address now, is not known any more at the one that it had.
-    private void forgetGone(
-            GossipService service, @Nullable ClusterState before, ClusterState after) {
-        if (before == null) {
-            return;
+    /// The host ids that the transport presents and expects.
+    private final class Hosts implements HostDirectory {
+        @Override
+        public UUID localHostId() {
+            return identity.hostId();
         }
-        for (ClusterNode node : before.nodes().values()) {
-            Endpoint endpoint = node.endpoint();
-            if (after.node(endpoint) == null && !endpoint.equals(identity.self())) {
-                service.remove(endpoint);
+
+        @Override
+        public @Nullable UUID registeredAt(Endpoint address) {
+            return peers.registeredAt(address);
+        }
+
+        @Override
+        public void onOtherHost(Endpoint address, UUID expected, UUID found) {
+            AddressClaims sender = claims;
+            if (sender != null) {
+                sender.claim(address, expected);
+            }
+        }
+    }
+
+    /// Deletes obsolete state from gossip, which runs whenever there is any.
+    private final class GossipEviction implements PeerDirectory.Eviction {
+        @Override
+        public void remove(Endpoint address, UUID hostId) {
+            GossipService running = gossip;
+            if (running != null) {
+                running.remove(address, hostId);
+            }
+        }
+
+        @Override
+        public void forget(Endpoint oldAddress, UUID hostId) {
+            GossipService running = gossip;
+            if (running != null) {
+                running.forget(oldAddress, hostId);
             }
         }
     }
 
     /// Seeds, and all others that are known.
     private List<Endpoint> contacts() {
-        TreeSet<Endpoint> contacts = new TreeSet<>(options.seeds());
+        TreeSet<Endpoint> contacts = new TreeSet<>(seeds.latest().addresses());
         ClusterState known = agreed.service().current();
         if (known != null) {
-            known.nodes().values().forEach(node -> contacts.add(node.endpoint()));
+            contacts.addAll(others(known));
             contacts.add(identity.self()); // where it is now
         }
         return List.copyOf(contacts);
     }
 
+    /// Keeps gossip's seeds current while names and registered addresses change. A lookup may block, so
+    /// names get a thread of their own.
+    private void refreshSeeds(GossipService service) {
+        agreed.service().addListener((_, _) -> onOwner(() -> service.setSeeds(contacts())));
+        if (!options.seedNames().isEmpty()) {
+            resolveLater(service, NodeThreads.timer(resolving));
+        }
+    }
+
+    private void resolveLater(GossipService service, Timer lookups) {
+        lookups.after(
+                RESOLVE_ROUNDS * options.gossip().intervalNanos(),
+                () -> {
+                    resolveLater(service, lookups);
+                    var _ = seeds.resolve();
+                    onOwner(() -> service.setSeeds(contacts()));
+                });
+    }
+
+    /// Does nothing once the node is closed.
+    private void onOwner(Runnable task) {
+        timer.after(0, task);
+    }
+
     private List<Endpoint> others(ClusterState known) {
         return known.nodes().values().stream()
                 .map(ClusterNode::endpoint)
-                .filter(endpoint -> !endpoint.equals(identity.self()))
+                .filter(endpoint ->
+                        !endpoint.equals(identity.self()) && !PlaceholderAddress.matches(endpoint))
                 .sorted()
                 .toList();
-    }
-
-    /// A node that is in the cluster asks only whether something speaks against it.
-    private GossipSettings settings() {
-        GossipSettings usual = options.gossip();
-        return agreed.service().current() == null
-                ? usual
-                : usual.withDiscoveryNanos(Math.min(RETURN_NANOS, usual.discoveryNanos()));
     }
 
     boolean hasOthers() {
@@ -314,43 +379,54 @@ final class NodeInternode implements AutoCloseable {
         }
         ClusterState known = agreed.service().current();
         if (known == null) {
-            LOG.info("Asking {} who is in the cluster", contacts());
+            LOG.info(
+                    "Asking {} who is in the cluster",
+                    Stream.concat(
+                                    options.seeds().stream().map(Endpoint::toString),
+                                    options.seedNames().names().stream()
+                                            .map(InetSocketAddress::getHostString))
+                            .toList());
         } else {
             LOG.info(
                     "This node is in cluster '{}' with {}; if none of them says otherwise, it starts"
                             + " after {} s",
                     known.name(),
                     others(known),
-                    TimeUnit.NANOSECONDS.toSeconds(settings().discoveryNanos()));
+                    TimeUnit.NANOSECONDS.toSeconds(
+                            SeedDiscovery.ofOneRound(options.gossip()).discoveryNanos()));
         }
-        GossipService service;
-        DiscoveryOutcome outcome;
-        try {
-            service = active().get(WAIT_SECONDS, TimeUnit.SECONDS);
-            if (known != null) {
-                service.joined(known.clusterId());
-            }
-            long patience =
-                    options.gossip().discoveryNanos() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-            outcome = service.discover().toCompletableFuture().get(patience, TimeUnit.NANOSECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException("Gossip could not begin: " + e.getCause(), e);
-        } catch (TimeoutException e) {
-            throw new IOException("Gossip does not begin", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("The start was interrupted", e);
+        GossipService service = startGossip();
+        if (known != null) {
+            service.joined(known.clusterId());
         }
-        judge(outcome, known != null);
+        DiscoveryOutcome.Found found =
+                new SeedDiscovery(
+                                new SeedDiscovery.Environment(
+                                        service,
+                                        seeds,
+                                        this::contacts,
+                                        transport()::lastFailure,
+                                        timer,
+                                        nanoTime),
+                                options.gossip(),
+                                identity.self(),
+                                !options.seedNames().isEmpty(),
+                                known)
+                        .run();
+        service.setSeeds(contacts());
+        refreshSeeds(service);
         if (known != null) {
             service.join(known.clusterId());
-            if (outcome instanceof DiscoveryOutcome.Found(Endpoint answered, _)) {
-                agreed.follow(answered, epochOf(answered));
+            if (found != null) {
+                service.exchangeWith(found.answered());
+                agreed.follow(found.answered(), epochOf(found.answered()));
+                agreed.servingStop().requireServing();
+                agreed.registerAddress();
             }
             if (isJoining(known)) {
                 agreed.enter();
             }
-        } else if (outcome instanceof DiscoveryOutcome.Found found) {
+        } else if (found != null) {
             service.join(null);
             agreed.join(contacts(found));
             service.joined(agreed.service().state().clusterId());
@@ -359,6 +435,19 @@ final class NodeInternode implements AutoCloseable {
         } else {
             agreed.create();
             service.join(agreed.service().state().clusterId());
+        }
+    }
+
+    private GossipService startGossip() throws IOException {
+        try {
+            return active().get(WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException("Gossip could not begin: " + e.getCause(), e);
+        } catch (TimeoutException e) {
+            throw new IOException("Gossip does not begin", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("The start was interrupted", e);
         }
     }
 
@@ -389,47 +478,6 @@ final class NodeInternode implements AutoCloseable {
         contacts.add(found.answered());
         found.nodes().stream().filter(NodeView::up).forEach(node -> contacts.add(node.endpoint()));
         return contacts;
-    }
-
-    private void judge(DiscoveryOutcome outcome, boolean isKnown) throws IOException {
-        switch (outcome) {
-            case DiscoveryOutcome.Found found ->
-                    LOG.info(
-                            "Seed {} is in the cluster, and knows {} nodes",
-                            found.answered(),
-                            found.nodes().size());
-            case DiscoveryOutcome.MayCreate _ ->
-                    LOG.info(
-                            "All others are starting; this node has the lowest address and begins");
-            case DiscoveryOutcome.Conflict conflict -> throw new IOException(conflict.why());
-            case DiscoveryOutcome.Refused refused ->
-                    throw new IOException(
-                            "Seed %s refuses this node: %s".formatted(refused.by(), refused.why()));
-            case DiscoveryOutcome.TimedOut late -> timedOut(late, isKnown);
-        }
-    }
-
-    /// A node that knows its cluster starts without seeds, too; they may all have stopped.
-    private void timedOut(DiscoveryOutcome.TimedOut late, boolean isKnown) throws IOException {
-        String text =
-                "No seed of the cluster answered within %d s: %s%s"
-                        .formatted(
-                                TimeUnit.NANOSECONDS.toSeconds(settings().discoveryNanos()),
-                                late.silent().stream()
-                                        .map(this::silence)
-                                        .collect(Collectors.joining(", ")),
-                                late.starting().isEmpty()
-                                        ? ""
-                                        : "; only starting, too: " + late.starting());
-        if (!isKnown) {
-            throw new IOException(text + " (seeds)");
-        }
-        LOG.warn("{}; the node starts all the same, it has been in the cluster before", text);
-    }
-
-    private String silence(Endpoint seed) {
-        String failure = transport().lastFailure(seed);
-        return failure == null ? seed.toString() : "%s (%s)".formatted(seed, failure);
     }
 
     /// Who is ahead has what this node lacks.
@@ -474,10 +522,9 @@ final class NodeInternode implements AutoCloseable {
         return messages == null ? List.of() : messages.statistics();
     }
 
-    /// Whether a node can be reached, as far as is known.
+    /// Whether the node that is registered at an address can be reached there, as far as is known.
     boolean isUp(Endpoint endpoint) {
-        GossipService running = gossip;
-        return running != null && running.isUp(endpoint);
+        return gossip != null && peers.isUp(endpoint);
     }
 
     /// Tells the others that this node goes down.
@@ -513,6 +560,7 @@ final class NodeInternode implements AutoCloseable {
         if (listening != null) {
             listening.close();
         }
+        var _ = resolving.shutdownNow();
         var _ = owner.shutdownNow();
         NodeThreads.awaitEnd(owner, SHUTDOWN_SECONDS);
     }

@@ -4,9 +4,10 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.MembershipChange;
-import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.identity.AddressAnnouncer;
+import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.MetadataEnvironment;
 import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.cluster.metadata.RestoreGuard;
@@ -31,6 +32,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -38,8 +40,8 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,8 +56,10 @@ final class NodeMetadata implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetadata.class);
     private static final long WAIT_SECONDS = 30; // for the disk, and for the state of a cluster
-    private static final long AGAIN_SECONDS = 5;
     private static final long END_SECONDS = 10;
+
+    /// Gossip intervals within which a node that has moved normally registers its address.
+    private static final int ADDRESS_CHANGE_INTERVALS = 10;
 
     /// Copies of each row that tokens are chosen for.
     private static final int REPLICATION_FACTOR = 3;
@@ -73,7 +77,7 @@ final class NodeMetadata implements AutoCloseable {
     private final NodeMembership membership;
     private final ServingStop servingStop;
     private final RestoreGuard restoreGuard;
-    private final AtomicBoolean announcing = new AtomicBoolean();
+    private final AddressAnnouncer announcer;
     private volatile @Nullable InetSocketAddress serving; // clients
     private volatile @Nullable String dataRefusal;
 
@@ -116,6 +120,7 @@ final class NodeMetadata implements AutoCloseable {
                 new RestoreGuard(
                         new RestoreDetector(options.dataDirectory().resolve(DIRECTORY), files),
                         service);
+        announcer = new AddressAnnouncer(service, this::joining, timer, servingStop::stop);
         steps = new ChangeSteps(service, timer, nanoTime, options.cluster().timeouts());
         membership =
                 new NodeMembership(
@@ -210,7 +215,7 @@ final class NodeMetadata implements AutoCloseable {
                 updateAddresses();
                 Outcome _ = await(service.propose(ClusterPlans.placeRows()), WAIT_SECONDS);
             }
-        } else if (wasAlone || otherSeeds().isEmpty()) {
+        } else if (wasAlone || !hasOthers()) {
             create();
         } else if (history.identity() == null) {
             log.append(new MetadataRecord.Identity(identity));
@@ -348,15 +353,14 @@ final class NodeMetadata implements AutoCloseable {
         return history.dropped(store.schema());
     }
 
-    /// Seeds without the node itself.
-    List<Endpoint> otherSeeds() {
-        return options.cluster().seeds().stream().filter(seed -> !seed.equals(self())).toList();
-    }
-
-    /// Whether there is another node, or may be.
+    /// Whether there is another node, or may be. A new node that is its own only seed cannot be sure:
+    /// it may have lost its data directory.
     boolean hasOthers() {
         ClusterState state = service.current();
-        return !otherSeeds().isEmpty() || (state != null && state.nodes().size() > 1);
+        ClusterOptions cluster = options.cluster();
+        return !cluster.seedNames().isEmpty()
+                || cluster.seeds().stream().anyMatch(seed -> state == null || !seed.equals(self()))
+                || (state != null && state.nodes().size() > 1);
     }
 
     private ClusterPlans.Joining joining() {
@@ -419,19 +423,55 @@ final class NodeMetadata implements AutoCloseable {
 
     /// Takes the steps into the cluster that are left. Waits for them.
     void enter() throws IOException {
-        ClusterState present = service.state();
-        ClusterNode known = present.node(identity.hostId());
+        UUID hostId = identity.hostId();
+        ClusterState present =
+                awaitState(state -> state.node(hostId) != null || state.node(self()) == null);
         ClusterNode holder = present.node(self());
-        if (known == null && holder != null) {
+        if (present.node(hostId) == null && holder != null) {
             throw new IOException(
                     ("Address %s is of node %s; if that one does not come back, remove it with"
-                                    + " 'helenus node removenode %s' first")
+                                    + " 'helenus node removenode %s' first. If it has moved, start it at"
+                                    + " its new address first")
                             .formatted(self(), holder.hostId(), holder.hostId()));
         }
-        if (known != null && known.state() == NodeState.NORMAL) {
-            announce();
-        }
+        announcer.announce();
         membership.enter();
+    }
+
+    /// Registers this node's address if it has changed, and waits briefly for that. The start goes on
+    /// without it: the members that make up the majority may be waiting for this node to be ready.
+    void registerAddress() throws IOException {
+        announcer.announce();
+        UUID hostId = identity.hostId();
+        var _ =
+                awaitState(state -> {
+                    ClusterNode node = state.node(hostId);
+                    return node == null || node.endpoint().equals(self());
+                });
+    }
+
+    /// Waits for as long as an address change takes, at most.
+    ///
+    /// @return the latest state, which may not be the wanted one
+    private ClusterState awaitState(Predicate<ClusterState> wanted) throws IOException {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        ClusterListener listener =
+                (_, after) -> {
+                    if (wanted.test(after)) {
+                        over.complete(null);
+                    }
+                };
+        service.addListener(listener);
+        try {
+            if (!wanted.test(service.state())) {
+                long interval = options.cluster().gossip().intervalNanos();
+                timer.after(ADDRESS_CHANGE_INTERVALS * interval, () -> over.complete(null));
+                var _ = ChangeSteps.await(over);
+            }
+            return service.state();
+        } finally {
+            service.removeListener(listener);
+        }
     }
 
     /// Clients are served at this address.
@@ -439,7 +479,7 @@ final class NodeMetadata implements AutoCloseable {
         serving = address;
         ClusterState state = service.current();
         if (state != null && state.nodes().size() > 1) {
-            announce();
+            announcer.announce();
             membership.keepUp(state);
         }
     }
@@ -476,36 +516,9 @@ final class NodeMetadata implements AutoCloseable {
             return;
         }
         if (after.nodes().size() > 1) {
-            announce();
+            announcer.announce();
         }
         membership.keepUp(after);
-    }
-
-    /// Tells the others where this node is if that has changed.
-    private void announce() {
-        ClusterState state = service.current();
-        ClusterNode known = state == null ? null : state.node(identity.hostId());
-        ClusterPlans.Joining now = joining();
-        if (known == null || now.equals(joining(known)) || !announcing.compareAndSet(false, true)) {
-            return;
-        }
-        var _ =
-                service.propose(ClusterPlans.update(now))
-                        .whenComplete((outcome, failure) -> {
-                            announcing.set(false);
-                            if (outcome instanceof Outcome.Refused) {
-                                LOG.error("{}", outcome.told("This node cannot be where it is"));
-                            } else if (failure == null) {
-                                again(outcome, this::announce);
-                            }
-                        });
-    }
-
-    private void again(Outcome outcome, Runnable attempt) {
-        if (outcome instanceof Outcome.Unavailable || outcome instanceof Outcome.Unknown) {
-            LOG.warn("{}; it is tried again", outcome.told("A change was not agreed on"));
-            timer.after(nanos(AGAIN_SECONDS), attempt);
-        }
     }
 
     // ---- threads

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.GossipService;
+import io.helenus.engine.cluster.identity.SeedNames;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.ConsistencyLevel;
@@ -41,6 +42,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /// A node that is one of several, and what it hears of the others. Gossips twenty times a second, and
 /// waits for three seconds at most until others agree.
@@ -92,22 +94,36 @@ final class GossipingNode implements AutoCloseable {
     static GossipingNode start(
             String cluster, Path directory, Endpoint address, List<Endpoint> seeds, Clock clock)
             throws IOException {
-        return new GossipingNode(Node.start(options(cluster, directory, address, seeds), clock));
+        Extras none = new Extras("rack1", SeedNames.NONE, null);
+        return new GossipingNode(
+                Node.start(options(cluster, directory, address, seeds, none), clock));
+    }
+
+    /// Settings that few tests need.
+    ///
+    /// @param nativeAddress null for no CQL port
+    record Extras(String rack, SeedNames seedNames, @Nullable InetSocketAddress nativeAddress) {}
+
+    static GossipingNode start(
+            String cluster, Path directory, Endpoint address, List<Endpoint> seeds, Extras extras)
+            throws IOException {
+        return new GossipingNode(
+                Node.start(options(cluster, directory, address, seeds, extras), Clock.systemUTC()));
     }
 
     private static NodeOptions options(
-            String cluster, Path directory, Endpoint address, List<Endpoint> seeds) {
+            String cluster, Path directory, Endpoint address, List<Endpoint> seeds, Extras extras) {
         NodeOptions usual = TestNode.options(directory, 0);
         return new NodeOptions(
                 cluster,
                 usual.datacenter(),
-                usual.rack(),
+                extras.rack(),
                 directory,
                 usual.commitLog(),
                 false,
                 address.address(),
                 address.port(),
-                null,
+                extras.nativeAddress(),
                 usual.transport(),
                 usual.tokenCount(),
                 List.of(),
@@ -128,6 +144,7 @@ final class GossipingNode implements AutoCloseable {
                         usual.operations().death()),
                 new ClusterOptions(
                         seeds,
+                        extras.seedNames(),
                         gossip(3_000 * MILLI),
                         MessagingOptions.of(32 << 20),
                         new AgreementSettings(
@@ -259,6 +276,10 @@ final class GossipingNode implements AutoCloseable {
     /// Where others reach it.
     Endpoint address() {
         return Objects.requireNonNull(state().node(cluster().hostId())).endpoint();
+    }
+
+    boolean servesClients() {
+        return node.nativeAddress() != null;
     }
 
     /// Where it is administered.

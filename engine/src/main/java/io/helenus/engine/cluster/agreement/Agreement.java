@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.LogEntry;
+import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Accept;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Accepted;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Body;
@@ -32,6 +33,7 @@ import java.util.Objects;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,7 @@ public final class Agreement {
 
     private List<Endpoint> contacts = List.of(); // to ask while there is no state
     private @Nullable UUID expectedClusterId;
+    private Function<ClusterNode, Endpoint> locator = ClusterNode::endpoint;
     private int entriesInFile;
     private @Nullable Undo undo; // of the latest promise or vote
     private boolean served; // whether others may have the state: not before the first is durable
@@ -95,6 +98,12 @@ public final class Agreement {
         forks = new ForkDetector(hostId, settings);
         afterForce = new AfterForce(rules.waitsForDisk());
         proposer = new Proposer(this, settings, rules, hostId, random);
+    }
+
+    /// Replaces the registered address as the destination of messages for a node. The members must be
+    /// able to reach each other to agree on their new addresses.
+    public void locateWith(Function<ClusterNode, Endpoint> currentAddress) {
+        locator = currentAddress;
     }
 
     // ---- beginnings
@@ -381,7 +390,7 @@ public final class Agreement {
         if (node.hostId().equals(hostId)) {
             inbox.addLast(body);
         } else {
-            send(node.endpoint(), body);
+            send(node, body);
         }
     }
 
@@ -404,7 +413,7 @@ public final class Agreement {
         }
         for (ClusterNode node : present().nodes().values()) {
             if (!node.hostId().equals(hostId)) {
-                send(node.endpoint(), new Decided(entry));
+                send(node, new Decided(entry));
             }
         }
         learn(entry);
@@ -545,6 +554,13 @@ public final class Agreement {
                 send(to, body);
             }
         });
+    }
+
+    private void send(ClusterNode node, Body body) {
+        Endpoint address = locator.apply(node);
+        if (!address.equals(self) && !PlaceholderAddress.matches(address)) {
+            send(address, body);
+        }
     }
 
     private void send(Endpoint to, Body body) {
@@ -760,7 +776,7 @@ public final class Agreement {
         List<ClusterNode> others = new ArrayList<>(present.nodes().values());
         others.removeIf(node -> node.hostId().equals(hostId));
         if (!others.isEmpty()) {
-            send(others.get(random.nextInt(others.size())).endpoint(), new Pull(present.epoch()));
+            send(others.get(random.nextInt(others.size())), new Pull(present.epoch()));
         }
     }
 

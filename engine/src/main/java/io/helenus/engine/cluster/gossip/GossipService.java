@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -97,9 +98,29 @@ public final class GossipService {
         post(() -> gossiper.joined(clusterId));
     }
 
-    /// Forgets a node that is none of the cluster any more.
-    public void remove(Endpoint endpoint) {
-        post(() -> perform(gossiper.remove(endpoint, nanoTime(), wallMicros())));
+    /// Forgets a node that is no longer in the cluster.
+    public void remove(Endpoint endpoint, UUID hostId) {
+        post(() -> perform(gossiper.remove(endpoint, hostId, nanoTime(), wallMicros())));
+    }
+
+    /// Forgets the old address of a node that has moved.
+    public void forget(Endpoint oldAddress, UUID hostId) {
+        post(() -> gossiper.forget(oldAddress, hostId, nanoTime()));
+    }
+
+    /// Replaces the seeds.
+    public void setSeeds(List<Endpoint> seeds) {
+        post(() -> gossiper.setSeeds(seeds));
+    }
+
+    /// Starts an exchange with a node now.
+    public void exchangeWith(Endpoint endpoint) {
+        post(() -> perform(gossiper.exchangeWith(endpoint, nanoTime(), wallMicros())));
+    }
+
+    /// See [Gossiper#establishedPeer].
+    public CompletionStage<Optional<Endpoint>> establishedPeer() {
+        return ask(() -> Optional.ofNullable(gossiper.establishedPeer()));
     }
 
     /// Tells all that this node goes down, and says nothing more. Complete when that is on its way.

@@ -41,6 +41,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -243,6 +244,11 @@ public final class MetadataService implements ClusterMetadata {
         messenger.register(Verb.METADATA_EPOCH, environment.owner(), this::onEpochAsked);
         network = new Network(messenger, isUp);
         refuseOlderNodes();
+    }
+
+    /// See [Agreement#locateWith]. The function is called on the owner.
+    public void locateWith(Function<ClusterNode, Endpoint> currentAddress) {
+        post(() -> agreement.locateWith(currentAddress));
     }
 
     /// Takes no part any more: proposals that wait fail. Complete when the owner has nothing to do.

@@ -1,0 +1,44 @@
+/// Node identity. A node is its host id; its address is only where it is now, and may change, be
+/// swapped with another node's, or be reused by a new node.
+///
+/// | class              | job                                                                      |
+/// |--------------------|--------------------------------------------------------------------------|
+/// | `SeedResolver`     | resolves `SeedNames` to addresses                                        |
+/// | `PeerDirectory`    | matches registered addresses with the host ids that gossip finds at them |
+/// | `AddressAnnouncer` | keeps this node's addresses in the metadata log up to date               |
+/// | `AddressClaims`    | detects that this node has founded a second cluster                      |
+///
+/// The wiring in `node` is the only caller. `SeedResolver` blocks, and runs on the starting thread and
+/// then on `helenus-seeds`. `PeerDirectory` belongs to the gossip owner. The others run on any thread.
+///
+/// # An address change
+///
+/// 1. The node starts at its new address, reaches a seed, and gossips its host id from there.
+/// 2. Until the new address is in the metadata log, the node counts as down for reads and writes, and so
+///    does the node that is registered at that address. The transport also checks the host id of each
+///    connection, so no request reaches the wrong replica.
+/// 3. Metadata messages name their sender by host id, and are sent to the address at which gossip
+///    reaches the recipient. A majority can therefore form when every registered address is wrong.
+/// 4. The node proposes its address. Registered addresses are unique, so if another node holds this one,
+///    a first entry gives that node a placeholder in the discard prefix `100::/64` with port 0. Nothing
+///    is sent to a placeholder, and drivers do not see it. The displaced node registers its own new
+///    address in the same way, which resolves swaps and rotations of any length.
+///
+/// A misconfigured node cannot take the address of a running one: the votes on its proposal are sent to
+/// that address, and never reach it.
+///
+/// # A second cluster
+///
+/// A node that finds another host id at a registered address sends `ADDRESS_CLAIM` there. The recipient
+/// stops serving if its cluster id differs, its cluster has one node or no user tables, and the sender's
+/// address is not registered in its cluster. A newly founded cluster has no other addresses to claim, so
+/// it never stops the established one.
+///
+/// | `ADDRESS_CLAIM` | bytes | meaning                                           |
+/// |-----------------|------:|---------------------------------------------------|
+/// | cluster id      |    16 | of the sender                                     |
+/// | host id         |    16 | that the sender has registered for the recipient  |
+@NullMarked
+package io.helenus.engine.cluster.identity;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,239 @@
+package io.helenus.engine.node;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.gossip.GossipService;
+import io.helenus.engine.cluster.identity.SeedResolver;
+import io.helenus.engine.cluster.identity.SeedResolver.Seeds;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.rebalance.ChangeSteps;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.exchange.DiscoveryOutcome;
+import io.helenus.gossip.exchange.GossipSettings;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the cluster of a starting node: repeats gossip's shadow round, resolving the seed names before
+/// each, until the node may join, may found a cluster, or has to give up. Blocks the starting thread.
+final class SeedDiscovery {
+    private static final Logger LOG = LoggerFactory.getLogger(SeedDiscovery.class);
+    private static final long ROUND_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long OWNER_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// Gossip intervals within which an established cluster contacts a seed that it misses.
+    private static final int LISTEN_INTERVALS = 3;
+
+    /// Heartbeats that prove a node alive: more than can still be spreading after it has died.
+    private static final int HEARTBEATS_OF_LIVE_NODE = 10;
+
+    /// A new node waits this many times longer for a name than for a seed: DNS caches failures.
+    private static final int UNRESOLVED_FACTOR = 4;
+
+    /// What the discovery needs of the node.
+    ///
+    /// @param contacts the latest seed addresses and the registered addresses of all nodes
+    /// @param lastFailure why an address cannot be reached, if that is known
+    record Environment(
+            GossipService gossip,
+            SeedResolver seeds,
+            Supplier<List<Endpoint>> contacts,
+            Function<Endpoint, @Nullable String> lastFailure,
+            Timer timer,
+            LongSupplier nanoTime) {}
+
+    private final Environment environment;
+    private final GossipSettings settings;
+    private final Endpoint self;
+    private final boolean hasNames;
+    private final @Nullable ClusterState known;
+    private final long startNanos;
+    private final List<Endpoint> foreign = new ArrayList<>();
+    private @Nullable Seeds listenedWith;
+    private DiscoveryOutcome.@Nullable Conflict firstConflict;
+
+    /// @param hasNames whether any seed is given by name
+    /// @param known null for a new node
+    SeedDiscovery(
+            Environment environment,
+            GossipSettings settings,
+            Endpoint self,
+            boolean hasNames,
+            @Nullable ClusterState known) {
+        this.environment = environment;
+        this.settings = settings;
+        this.self = self;
+        this.hasNames = hasNames;
+        this.known = known;
+        startNanos = environment.nanoTime().getAsLong();
+    }
+
+    /// The settings for the gossiper, whose discovery is one round of this one.
+    static GossipSettings ofOneRound(GossipSettings settings) {
+        return settings.withDiscoveryNanos(Math.min(ROUND_NANOS, settings.discoveryNanos()));
+    }
+
+    /// @return the response of a running node; null if there is none, and this node may found a cluster
+    ///     or is a member already
+    /// @throws IOException if the node must not start
+    DiscoveryOutcome.@Nullable Found run() throws IOException {
+        while (true) {
+            Seeds seeds = environment.seeds().resolve();
+            List<Endpoint> contacts = new ArrayList<>(environment.contacts().get());
+            contacts.removeAll(foreign);
+            environment.gossip().setSeeds(contacts);
+            switch (await(environment.gossip().discover())) {
+                case DiscoveryOutcome.Found found -> {
+                    LOG.info(
+                            "Seed {} is in the cluster, and knows {} nodes",
+                            found.answered(),
+                            found.nodes().size());
+                    return found;
+                }
+                case DiscoveryOutcome.MayCreate _ -> {
+                    if (known != null || mayFound(seeds)) {
+                        return null;
+                    }
+                }
+                case DiscoveryOutcome.TimedOut late -> {
+                    if (known != null) {
+                        LOG.warn(
+                                "{}; the node starts all the same, it has been in the cluster before",
+                                describe(late));
+                        return null;
+                    }
+                    giveUpIfLate(seeds, describe(late) + " (seeds)");
+                }
+                case DiscoveryOutcome.Conflict conflict -> onConflict(conflict);
+                case DiscoveryOutcome.Refused refused -> onRefused(refused);
+            }
+            pause(1);
+        }
+    }
+
+    /// No seed is in a cluster, and this node has the lowest address of all that are known.
+    private boolean mayFound(Seeds seeds) throws IOException {
+        Endpoint member = await(environment.gossip().establishedPeer()).orElse(null);
+        if (member != null) {
+            String why =
+                    ("Node %s of an existing cluster of the same name has contacted this node, which has"
+                                    + " no data, so it does not found a second cluster. To join that"
+                                    + " cluster, add one of its nodes to the seeds; if this node has lost"
+                                    + " its data directory, first remove its old host id there with"
+                                    + " 'helenus node removenode'")
+                            .formatted(member);
+            if (!hasNames && !seeds.addresses().contains(member)) {
+                throw new IOException(why);
+            }
+            giveUpIfLate(seeds, why);
+            return false;
+        }
+        if (!seeds.unresolved().isEmpty()) {
+            giveUpIfLate(
+                    seeds, "This node does not found a cluster while a seed is unknown (seeds)");
+            return false;
+        }
+        // No other seed has confirmed that the cluster is new, or a name may still gain addresses.
+        boolean isUncertain = hasNames || seeds.addresses().equals(List.of(self));
+        if (isUncertain && !seeds.equals(listenedWith)) {
+            listenedWith = seeds;
+            LOG.info("Listening for an existing cluster before founding one");
+            pause(LISTEN_INTERVALS - 1);
+            return false;
+        }
+        LOG.info("No seed is in a cluster; this node has the lowest address and founds one");
+        return true;
+    }
+
+    /// A node that has vanished counts as up until the failure detector convicts it, so a conflict with
+    /// it is final only when its heartbeat advances.
+    private void onConflict(DiscoveryOutcome.Conflict conflict) throws IOException {
+        DiscoveryOutcome.Conflict first = firstConflict;
+        if (first == null || !first.why().equals(conflict.why())) {
+            first = conflict;
+            firstConflict = conflict;
+            LOG.warn("{}; waiting to see whether that node is still alive", conflict.why());
+        }
+        if (conflict.heartbeat() - first.heartbeat() >= HEARTBEATS_OF_LIVE_NODE
+                || elapsedNanos() >= 2 * settings.discoveryNanos()) {
+            throw new IOException(conflict.why());
+        }
+    }
+
+    /// A member of an established cluster is not stopped by a seed that now belongs to another one.
+    private void onRefused(DiscoveryOutcome.Refused refused) throws IOException {
+        String text = "Seed %s refuses this node: %s".formatted(refused.by(), refused.why());
+        if (known == null || known.nodes().size() == 1) {
+            throw new IOException(text);
+        }
+        LOG.warn("{}; ignoring that seed", text);
+        foreign.add(refused.by());
+    }
+
+    private void giveUpIfLate(Seeds seeds, String why) throws IOException {
+        if (seeds.unresolved().isEmpty()) {
+            if (elapsedNanos() >= settings.discoveryNanos()) {
+                throw new IOException(why);
+            }
+        } else if (elapsedNanos() >= UNRESOLVED_FACTOR * settings.discoveryNanos()) {
+            throw new IOException(
+                    "Seed names %s did not resolve within %d s. %s"
+                            .formatted(
+                                    seeds.unresolved(),
+                                    TimeUnit.NANOSECONDS.toSeconds(elapsedNanos()),
+                                    why));
+        }
+    }
+
+    private String describe(DiscoveryOutcome.TimedOut late) {
+        GossipSettings waited = known == null ? settings : ofOneRound(settings);
+        return "No seed of the cluster answered within %d s: %s%s"
+                .formatted(
+                        TimeUnit.NANOSECONDS.toSeconds(waited.discoveryNanos()),
+                        late.silent().stream()
+                                .map(this::describe)
+                                .collect(Collectors.joining(", ")),
+                        late.starting().isEmpty()
+                                ? ""
+                                : "; only starting, too: " + late.starting());
+    }
+
+    private String describe(Endpoint seed) {
+        String failure = environment.lastFailure().apply(seed);
+        return failure == null ? seed.toString() : "%s (%s)".formatted(seed, failure);
+    }
+
+    private long elapsedNanos() {
+        return environment.nanoTime().getAsLong() - startNanos;
+    }
+
+    private void pause(int intervals) throws IOException {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        environment.timer().after(intervals * settings.intervalNanos(), () -> over.complete(null));
+        var _ = ChangeSteps.await(over);
+    }
+
+    private static <T> T await(CompletionStage<T> stage) throws IOException {
+        try {
+            return stage.toCompletableFuture().get(ROUND_NANOS + OWNER_NANOS, TimeUnit.NANOSECONDS);
+        } catch (ExecutionException e) {
+            throw new IOException("Gossip could not begin: " + e.getCause(), e);
+        } catch (TimeoutException e) {
+            throw new IOException("Gossip does not begin", e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("The start was interrupted", e);
+        }
+    }
+}
