@@ -1,5 +1,6 @@
 package io.helenus.engine.admin;
 
+import org.jspecify.annotations.Nullable;
 import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.messaging.PeerStatistics;
 import io.helenus.engine.messaging.VerbStatistics;
@@ -83,6 +84,11 @@ public interface NodeControl {
     ///
     /// @param isPrimaryOnly whether only ranges are repaired whose first replica the node is
     CompletionStage<RepairReport> repair(Collection<TableSchema> tables, boolean isPrimaryOnly);
+
+    /// Why this node fails to stream a keyspace whose replication has changed; null if it does not.
+    default @Nullable String streamingError() {
+        return null;
+    }
 
     /// Stops serving clients, flushes everything and takes no writes until the node is started anew.
     CompletionStage<Void> drain();

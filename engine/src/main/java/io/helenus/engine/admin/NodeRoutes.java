@@ -79,6 +79,7 @@ final class NodeRoutes {
                         .put("percent_repaired", percentRepaired())
                         .putTexts("tokens", info.tokens());
         return answer.put("writes_refused", storage.writeRefusal())
+                .put("streaming_error", node.streamingError())
                 .put("block_cache", blockCache(cache));
     }
 

@@ -225,6 +225,11 @@ final class NodeAdmin implements NodeControl, AutoCloseable {
     }
 
     @Override
+    public @Nullable String streamingError() {
+        return repair == null ? null : repair.relocationError();
+    }
+
+    @Override
     public CompletionStage<Void> drain() {
         mode = Mode.DRAINING;
         LOG.info("Draining: no more clients and writes");

@@ -192,7 +192,10 @@ public final class ChangeSteps {
                     failure instanceof CompletionException && failure.getCause() != null
                             ? failure.getCause()
                             : failure;
-            throw new IOException("The cluster cannot be changed: " + cause, cause);
+            boolean isPlain = cause.getClass() == IOException.class; // its message says it all
+            throw new IOException(
+                    "The cluster cannot be changed: " + (isPlain ? cause.getMessage() : cause),
+                    cause);
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.helenus.engine.rebalance;
 
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.ReplicaSync;
@@ -41,6 +43,7 @@ public final class Repair {
     private final ClusterMetadata cluster;
     private final ReplicaSync sync;
     private final Throttle throttle;
+    private final Map<String, String> relocationErrors = new ConcurrentSkipListMap<>(); // by keyspace
 
     Repair(ClusterMetadata cluster, ReplicaSync sync, Throttle throttle) {
         this.cluster = cluster;
@@ -79,6 +82,25 @@ public final class Repair {
     /// Streams a keyspace whose replication has changed. Replicas that stay are brought up to date as well, Paxos state
     /// included: under a lower replication factor their quorums no longer overlap the old ones.
     void relocate(ClusterState state, KeyspaceSchema keyspace) throws ReplicaSyncException {
+        try {
+            stream(state, keyspace);
+            relocationErrors.remove(keyspace.name());
+        } catch (ReplicaSyncException e) {
+            relocationErrors.put(keyspace.name(), String.valueOf(e.getMessage()));
+            throw e;
+        }
+    }
+
+    /// Why this node's last attempt to stream a keyspace after `ALTER KEYSPACE` failed; null if none did.
+    public @Nullable String relocationError() {
+        relocationErrors.keySet().retainAll(cluster.state().relocations().keySet());
+        return relocationErrors.entrySet().stream()
+                .map(each -> "keyspace %s: %s".formatted(each.getKey(), each.getValue()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void stream(ClusterState state, KeyspaceSchema keyspace) throws ReplicaSyncException {
         List<RepairPlan.Part> parts = RepairPlan.of(state, keyspace, Ranges.ALL, cluster.hostId());
         Collection<TableSchema> tables = keyspace.tables().values();
         if (parts.isEmpty() || tables.isEmpty()) {

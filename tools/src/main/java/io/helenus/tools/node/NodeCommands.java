@@ -82,6 +82,10 @@ final class NodeCommands {
             if (!refusal.isEmpty()) {
                 line(out, "Writes refused", refusal);
             }
+            String streamingError = info.text("streaming_error");
+            if (!streamingError.isEmpty()) {
+                line(out, "Streaming error", streamingError);
+            }
         }
 
         private static String decimals(double value) {
