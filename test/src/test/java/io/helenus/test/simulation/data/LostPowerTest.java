@@ -1,5 +1,8 @@
 package io.helenus.test.simulation.data;
 
+import io.helenus.engine.messaging.MessagingVersion;
+import java.util.stream.IntStream;
+import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
@@ -32,6 +35,11 @@ final class LostPowerTest {
     private static final int BATCHES = 20;
 
     private static final int SEEDS = 400;
+
+    private static final String NOT_DURABLE = "ALTER KEYSPACE k WITH durable_writes = false";
+    private static final String VIEW =
+            "CREATE MATERIALIZED VIEW by_v AS SELECT * FROM halves"
+                    + " WHERE v IS NOT NULL AND k IS NOT NULL PRIMARY KEY (v, k)";
 
     /// One node takes no writes, as when its disk is full, and then all others lose power.
     @Test
@@ -97,9 +105,36 @@ final class LostPowerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9})
+    @ValueSource(longs = {0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 13, 14, 15, 18})
     void rowsAreDurableWhenOwnershipChanges(long seed) {
         new PowerCut().accept(seed);
+    }
+
+    /// The two nodes that share a rack gain ranges. One is back before the relocation needs it again, without the rows that it has acknowledged.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void aRestartBeforeTheFsyncRepeatsTheStreaming(int index) {
+        int rows = 100;
+        Operator.Script script = new Operator.Script(1, 4, NOT_DURABLE);
+        DataNode node = script.node(index);
+        script.insert(node, ALL, rows);
+        script.flushAll();
+        StorageEngine engine = Operator.Script.process(node).storage().engine();
+        Simulation simulation = script.cluster.simulation;
+
+        script.beginAlter(4);
+        assertThat(
+                        simulation.runUntil(
+                                () -> engine.tables().stream().anyMatch(table -> table.memtablePartitions() > 0),
+                                60 * SECOND))
+                .isTrue();
+        script.cluster.nodes.stream().filter(each -> each != node).forEach(each -> each.pause(50 * MILLI));
+        simulation.runFor(10 * MILLI); // no request is in flight
+        node.kill(false);
+        node.start();
+        script.awaitMovement();
+
+        assertThat(IntStream.range(0, rows)).allMatch(k -> script.finds(node, ONE, k));
     }
 
     @Tag("ci")
@@ -129,7 +164,7 @@ final class LostPowerTest {
     }
 
     /// All nodes lose power at the moment at which the ownership of ranges changes. The seed chooses the range movement
-    /// and whether the keyspace has durable writes.
+    /// and its variant.
     public static final class PowerCut implements LongConsumer {
         private static final int ROWS = 150;
 
@@ -142,16 +177,37 @@ final class LostPowerTest {
             HANDOVER
         }
 
+        private enum Variant {
+            PLAIN,
+            WITHOUT_DURABLE_WRITES,
+            /// Nodes cannot request an fsync from each other.
+            INTERNODE_VERSION_2,
+            WITH_VIEW
+        }
+
+        private static Operator.Script start(long seed, Variant variant) {
+            return switch (variant) {
+                case PLAIN -> new Operator.Script(seed, 4);
+                case WITH_VIEW -> new Operator.Script(seed, 4, VIEW);
+                case WITHOUT_DURABLE_WRITES -> new Operator.Script(seed, 4, NOT_DURABLE);
+                case INTERNODE_VERSION_2 -> {
+                    Operator.Script script = new Operator.Script(seed, 4);
+                    for (DataNode node : script.cluster.nodes) {
+                        node.kill(false);
+                        node.messagingVersion = MessagingVersion.V2;
+                    }
+                    script.startAll();
+                    yield script;
+                }
+            };
+        }
+
         @Override
         public void accept(long seed) {
             Movement[] all = Movement.values();
             Movement movement = all[(int) (seed % all.length)];
-            boolean isDurable = seed / all.length % 2 == 0;
-            Operator.Script script =
-                    isDurable
-                            ? new Operator.Script(seed, 4)
-                            : new Operator.Script(
-                                    seed, 4, "ALTER KEYSPACE k WITH durable_writes = false");
+            Variant variant = Variant.values()[(int) (seed / all.length % Variant.values().length)];
+            Operator.Script script = start(seed, variant);
             DataNode subject = script.node(3);
             if (movement == Movement.HANDOVER) {
                 cutAfterHandover(script, subject);
@@ -163,6 +219,10 @@ final class LostPowerTest {
                     assertThat(script.finds(replica, ONE, k))
                             .withFailMessage("Row %d of %s was lost by the power cut", k, replica)
                             .isTrue();
+                    if (variant == Variant.WITH_VIEW) { // a view row has the token of its base row
+                        Query select = Query.of(ONE, "SELECT k FROM by_v WHERE v = ?", k);
+                        assertThat(script.client.read(replica, select).rows()).hasSize(1);
+                    }
                 }
             }
         }
@@ -178,7 +238,8 @@ final class LostPowerTest {
                 case DECOMMISSION, HANDOVER ->
                         Operator.Script.process(subject).leave(subject.hostId());
             }
-            cutPowerWhen(script, PowerCut::isTakenOver);
+            // A node that restarts before it has applied the takeover would relocate once more.
+            cutPowerWhen(script, movement == Movement.ALTER ? _ -> script.cluster.nodes.stream().allMatch(node -> isTakenOver(node.state())) : PowerCut::isTakenOver);
             if (movement == Movement.DECOMMISSION || movement == Movement.REMOVENODE) {
                 DataNode driver = script.cluster.has(subject) ? subject : script.node(0);
                 Operator.Script.process(driver).leave(subject.hostId());

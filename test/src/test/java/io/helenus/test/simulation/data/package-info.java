@@ -55,7 +55,8 @@
 /// # Power and processes
 ///
 /// Processes end, and leave what they have written. Where the commit log is forced before writes are acknowledged, power is
-/// lost, too, and with it what was not forced; also where clients only do what is forced in any case.
+/// lost, too, and with it what was not forced; also where clients only do what is forced in any case. `LostPowerTest.PowerCut`
+/// cuts the power of all nodes at the moment of a change of ownership, and has injected bugs of its own.
 ///
 /// # Kinds of stories
 ///
