@@ -1,6 +1,5 @@
 package io.helenus.engine.admin;
 
-import org.jspecify.annotations.Nullable;
 import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.messaging.PeerStatistics;
 import io.helenus.engine.messaging.VerbStatistics;
@@ -13,6 +12,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /// The node as its operator sees it. Any thread.
 public interface NodeControl {

@@ -16,7 +16,10 @@
 /// | `KeyspaceReplicas`  | the same of one keyspace; whether enough are up                                |
 /// | `ReplicaLayout`     | the same as of one state of the cluster, for all keyspaces that are alike      |
 /// | `ReplicaCounts`     | how many replicas each consistency level wants                                 |
-/// | `ReplicaSync`       | gives nodes what they lack of ranges                                           |
+/// | `ReplicaSync`       | copies token ranges for streaming and repair (`SyncRanges`, `SyncPage`)        |
+/// | `PaxosStateFilter`  | selects the Paxos state that is streamed with a keyspace                       |
+/// | `SyncSession`       | makes the copied rows durable before ownership changes                         |
+/// | `DurabilityBarrier` | makes nodes fsync everything they have acknowledged                            |
 /// | `WriteRound`        | one write to the replicas of a key                                             |
 /// | `SpreadRows`        | the rows of a command as several replicas have them, merged                    |
 /// | `AskedRows`         | the same for a read that no thread waits for                                   |

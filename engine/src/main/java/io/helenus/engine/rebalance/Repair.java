@@ -1,7 +1,5 @@
 package io.helenus.engine.rebalance;
 
-import java.util.concurrent.ConcurrentSkipListMap;
-import org.jspecify.annotations.Nullable;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.ReplicaSync;
@@ -16,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +43,8 @@ public final class Repair {
     private final ClusterMetadata cluster;
     private final ReplicaSync sync;
     private final Throttle throttle;
-    private final Map<String, String> relocationErrors = new ConcurrentSkipListMap<>(); // by keyspace
+    private final Map<String, String> relocationErrors =
+            new ConcurrentSkipListMap<>(); // by keyspace
 
     Repair(ClusterMetadata cluster, ReplicaSync sync, Throttle throttle) {
         this.cluster = cluster;

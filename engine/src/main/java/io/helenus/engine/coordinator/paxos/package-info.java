@@ -6,7 +6,7 @@
 /// | `Proposer`    | one request: what to do next                                                        |
 /// | `PaxosState`  | what a replica has promised, accepted and written                                   |
 /// | `PaxosRules`  | the decisions that safety rests on                                                  |
-/// | `Ballots`     | numbers of attempts, by the clock                                                   |
+/// | `Ballots`     | generates ballots from the clock; one in the future affects only its partition      |
 ///
 /// A change goes through three rounds: replicas promise to take part in a ballot and in no earlier one, and say what they
 /// have of the rows by which the proposer decides; they accept the change; it is written to the table. What survives in

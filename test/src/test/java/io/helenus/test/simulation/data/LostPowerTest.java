@@ -1,11 +1,9 @@
 package io.helenus.test.simulation.data;
 
-import io.helenus.engine.messaging.MessagingVersion;
-import java.util.stream.IntStream;
-import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,12 +14,14 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Relocation;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.test.simulation.Simulation;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,10 +125,14 @@ final class LostPowerTest {
         script.beginAlter(4);
         assertThat(
                         simulation.runUntil(
-                                () -> engine.tables().stream().anyMatch(table -> table.memtablePartitions() > 0),
+                                () ->
+                                        engine.tables().stream()
+                                                .anyMatch(table -> table.memtablePartitions() > 0),
                                 60 * SECOND))
                 .isTrue();
-        script.cluster.nodes.stream().filter(each -> each != node).forEach(each -> each.pause(50 * MILLI));
+        script.cluster.nodes.stream()
+                .filter(each -> each != node)
+                .forEach(each -> each.pause(50 * MILLI));
         simulation.runFor(10 * MILLI); // no request is in flight
         node.kill(false);
         node.start();
@@ -239,7 +243,13 @@ final class LostPowerTest {
                         Operator.Script.process(subject).leave(subject.hostId());
             }
             // A node that restarts before it has applied the takeover would relocate once more.
-            cutPowerWhen(script, movement == Movement.ALTER ? _ -> script.cluster.nodes.stream().allMatch(node -> isTakenOver(node.state())) : PowerCut::isTakenOver);
+            cutPowerWhen(
+                    script,
+                    movement == Movement.ALTER
+                            ? _ ->
+                                    script.cluster.nodes.stream()
+                                            .allMatch(node -> isTakenOver(node.state()))
+                            : PowerCut::isTakenOver);
             if (movement == Movement.DECOMMISSION || movement == Movement.REMOVENODE) {
                 DataNode driver = script.cluster.has(subject) ? subject : script.node(0);
                 Operator.Script.process(driver).leave(subject.hostId());
