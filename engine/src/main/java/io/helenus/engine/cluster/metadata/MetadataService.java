@@ -39,6 +39,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -58,6 +59,11 @@ public final class MetadataService implements ClusterMetadata {
     private static final int WARNED_MAX = 1_000;
     private static final int BAD_REQUEST = 256;
 
+    /// Limits of the epoch requests that wait here. A node sends one for each change that it makes.
+    private static final int EPOCH_REQUESTS_MAX = 1_024;
+
+    private static final long EPOCH_REQUEST_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
     /// Who is there to talk to.
     private record Network(Messenger messenger, Predicate<Endpoint> isUp) {}
 
@@ -65,6 +71,7 @@ public final class MetadataService implements ClusterMetadata {
     private final MetadataEnvironment environment;
     private final List<ClusterListener> listeners = new CopyOnWriteArrayList<>();
     private final FeatureLevelUpgrade upgrade;
+    private final AtomicInteger epochRequests = new AtomicInteger();
     private volatile @Nullable ClusterState current;
 
     /// Up to which nothing that follows from a change is left to be done. Written by the applier.
@@ -491,9 +498,15 @@ public final class MetadataService implements ClusterMetadata {
             return;
         }
         run(() -> agreement.onPeerEpoch(from, epoch, now()));
+        if (epoch > appliedEpoch && epochRequests.get() >= EPOCH_REQUESTS_MAX) {
+            known.messenger.reject(from, message);
+            return;
+        }
+        epochRequests.incrementAndGet();
         var _ =
-                reached(epoch, message.deadlineNanos() - now())
+                reached(epoch, Math.min(message.deadlineNanos() - now(), EPOCH_REQUEST_NANOS_MAX))
                         .whenComplete((_, failure) -> {
+                            epochRequests.decrementAndGet();
                             if (failure == null) {
                                 known.messenger.respond(
                                         from, message, EpochPoll.encode(appliedEpoch));

@@ -308,6 +308,35 @@ final class MetadataServiceTest {
     }
 
     @Test
+    void requestsForAnEpochThatDoesNotComeAreBounded() throws IOException {
+        Member one = cluster.create();
+        Member two = cluster.join(2);
+        List<RequestFailure.Reason> failures = new ArrayList<>();
+        ResponseHandler handler =
+                new ResponseHandler() {
+                    @Override
+                    public void onResponse(Endpoint from, Message response) {
+                        throw new AssertionError("The epoch is not reached");
+                    }
+
+                    @Override
+                    public void onFailure(Endpoint from, RequestFailure failure) {
+                        failures.add(failure.reason());
+                    }
+                };
+        for (int i = 0; i < 1_100; i++) {
+            two.messenger.request(
+                    one.endpoint, Verb.METADATA_EPOCH, EpochPoll.encode(99), 30 * SECOND, handler);
+        }
+        cluster.run(SECOND);
+
+        assertThat(failures)
+                .hasSize(1_100 - 1_024)
+                .containsOnly(RequestFailure.Reason.REMOTE_OVERLOADED);
+        assertThat(cluster.await(two.service.agreed(one.service.epoch(), SECOND))).isEmpty();
+    }
+
+    @Test
     void proposalsThatWaitAtTheEndFail() throws IOException {
         Member one = cluster.create();
         Member two = cluster.join(2);
