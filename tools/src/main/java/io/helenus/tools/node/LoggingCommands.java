@@ -35,7 +35,7 @@ final class LoggingCommands {
     @Command(
             name = "setlogginglevel",
             description = {
-                "Set a logger's level until the next restart, e.g. io.helenus.engine.query DEBUG.",
+                "Set a logger's level until the next restart, as in io.helenus.engine.query DEBUG.",
                 "Without a level, the logger inherits its parent's. Without arguments, all "
                         + "levels are reset to those of conf/logback.xml."
             })

@@ -17,7 +17,7 @@ final class NodeCommands {
     private NodeCommands() {}
 
     /// `version`
-    @Command(name = "version", description = "Print the release that the node stands for.")
+    @Command(name = "version", description = "Print the Cassandra version that the node reports.")
     static final class Version extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -31,7 +31,7 @@ final class NodeCommands {
     }
 
     /// `info`
-    @Command(name = "info", description = "Print what the node is and uses.")
+    @Command(name = "info", description = "Print the node's identity, uptime, load and memory use.")
     static final class ShowInfo extends NodeAction {
         @Option(
                 names = {"-T", "--tokens"},
@@ -111,7 +111,7 @@ final class NodeCommands {
     }
 
     /// `gossipinfo`
-    @Command(name = "gossipinfo", description = "Print what gossip knows of all nodes.")
+    @Command(name = "gossipinfo", description = "Print the gossip state of all nodes.")
     static final class GossipInfo extends NodeAction {
         @Option(
                 names = {"-pp", "--print-port"},
@@ -149,14 +149,14 @@ final class NodeCommands {
     }
 
     /// `clientstats`
-    @Command(name = "clientstats", description = "Print who is connected.")
+    @Command(name = "clientstats", description = "Print the connected clients.")
     static final class ClientStats extends NodeAction {
         @Option(names = "--all", description = "Print all connections.")
         private boolean all;
 
         @Option(
                 names = "--client-options",
-                description = "Print all connections and what they said when they began.")
+                description = "Print all connections with their client options.")
         private boolean options;
 
         @Override
@@ -226,7 +226,7 @@ final class NodeCommands {
     }
 
     /// `flush`
-    @Command(name = "flush", description = "Write memtables to files.")
+    @Command(name = "flush", description = "Flush memtables to SSTables.")
     static final class Flush extends NodeAction {
         @Parameters(index = "0", arity = "0..1", paramLabel = "KEYSPACE")
         private @Nullable String keyspace;
@@ -243,7 +243,7 @@ final class NodeCommands {
     /// `drain`
     @Command(
             name = "drain",
-            description = "Stop serving clients, flush everything, take no more writes.")
+            description = "Stop serving clients, reject further writes, and flush all tables.")
     static final class Drain extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -254,7 +254,7 @@ final class NodeCommands {
     /// `refreshsizeestimates`: asks for them, so that it fails where the node does.
     @Command(
             name = "refreshsizeestimates",
-            description = "Nothing is to be done: system.size_estimates is always up to date.")
+            description = "Do nothing; system.size_estimates is always up to date.")
     static final class RefreshSizeEstimates extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -263,7 +263,7 @@ final class NodeCommands {
     }
 
     /// `statusbinary`
-    @Command(name = "statusbinary", description = "Print whether clients are served.")
+    @Command(name = "statusbinary", description = "Print whether the native transport is running.")
     static final class StatusBinary extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -277,7 +277,7 @@ final class NodeCommands {
     }
 
     /// `enablebinary`
-    @Command(name = "enablebinary", description = "Listen for clients.")
+    @Command(name = "enablebinary", description = "Start the native transport (the CQL port).")
     static final class EnableBinary extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -286,7 +286,7 @@ final class NodeCommands {
     }
 
     /// `disablebinary`
-    @Command(name = "disablebinary", description = "Stop listening for clients.")
+    @Command(name = "disablebinary", description = "Stop the native transport (the CQL port).")
     static final class DisableBinary extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
