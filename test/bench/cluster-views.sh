@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
 # What a materialized view and an index query cost on three nodes at replication factor 2, in CPU time of the three
 # server processes together: COPY into a table without a view and with one, then a full scan and an index query of a
-# table with one row. Each measurement runs twice; the first round warms up the JIT.
+# table with one row. Each measurement runs twice; the first round warms up the JIT. The compiler threads are not
+# counted, because in a run this short they take more CPU than the requests.
 #
 #   test/bench/cluster-views.sh [--rows N] [--queries N] [--network 127.0.29] [--helenus LAUNCHER]
 set -eu
@@ -42,7 +43,10 @@ for node in 1 2 3; do
 done
 
 cql() { "$helenus" shell "$network.1" "$@" >"$work/shell.out" 2>&1 || { tail "$work/shell.out" >&2; exit 1; }; }
-ticks() { for server in "${servers[@]}"; do cat "/proc/$server/stat"; done | awk '{ sum += $14 + $15 } END { print sum }'; }
+ticks() {
+  for server in "${servers[@]}"; do cat "/proc/$server/stat" "/proc/$server"/task/*/stat 2>/dev/null || true; echo; done |
+    awk 'NF == 0 { seen = 0; next } !seen++ { sum += $14 + $15; next } /CompilerThre/ { sum -= $15 + $16 } END { print sum }'
+}
 measure() { # label, operations, arguments of the shell
   local label=$1 operations=$2 before
   shift 2
