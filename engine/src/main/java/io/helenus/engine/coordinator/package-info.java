@@ -25,6 +25,7 @@
 /// | `AskedRows`         | the same for a read that no thread waits for                                   |
 /// | `PartitionRanges`   | the key ranges of a read of partitions by their keys                           |
 /// | `BlockingReadRepair` | writes what a read found missing on replicas, before the read returns         |
+/// | `GroupedReads`      | sends the reads of an index query, one request for each set of replicas        |
 /// | `RangesAhead`       | how many ranges of the ring a scan asks for at a time                          |
 /// | `LateAnswers`       | tells requests that replicas are late                                          |
 /// | `RowRepair`         | what a replica lacks of that                                                   |
@@ -41,8 +42,11 @@
 /// | `ReplicaAdmission`  | admits all replica work, with a deadline and a memory budget                   |
 /// | `LocalWrites`       | applies writes to this node's storage                                          |
 /// | `FollowedWrites`    | writes to tables that have materialized views                                  |
-/// | `LongWrite`         | one of those from which very much follows                                      |
-/// | `FollowingReplicas` | tells other nodes of the views' rows that they have                            |
+/// | `LongWrite`         | such a write whose view updates exceed one commit log record                   |
+/// | `ViewUpdateWriter`  | writes large view updates part by part                                         |
+/// | `ViewWriteLimit`    | refuses a client's write that is too large with its view updates               |
+/// | `FollowingReplicas` | sends view updates to view replicas                                            |
+/// | `ViewReplicaPairing` | chooses those view replicas                                                   |
 ///
 /// Called by the query layer on whichever thread serves the request. A node that is its own only replica takes none of
 /// the ways that lead to others, and makes no object for them: it asks one field of the table.
