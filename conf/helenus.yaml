@@ -116,6 +116,7 @@
 # same list on all nodes. A node without seeds creates its own cluster at its first start. If all seeds
 # are new, the one with the lowest address creates the cluster once all have responded. A node belongs to
 # its cluster permanently: a node that has run alone cannot join another cluster.
+# A host name stands for all of its addresses and is looked up repeatedly.
 # seeds: []
 
 # The failure detector's threshold for marking a node down, from 5 (fast, with more false positives) to

@@ -109,6 +109,14 @@ class NodeArgumentsTest {
                         new InetSocketAddress(InetAddress.ofLiteral("127.0.0.2"), 7001));
     }
 
+    @Test
+    void seedNamesAreLeftForTheNodeToResolve() throws UsageException {
+        assertThat(settings(Map.of(), Optional.empty(), "--seeds=a.test,b.test:7001").seeds())
+                .containsExactly(
+                        InetSocketAddress.createUnresolved("a.test", 7000),
+                        InetSocketAddress.createUnresolved("b.test", 7001));
+    }
+
     record Rejected(String argument, String message) {}
 
     static Stream<Rejected> rejected() {

@@ -103,6 +103,12 @@ public final class ClusterReplicas {
                     member.hostId(),
                     known != null && known.member().equals(member) ? known : node(member));
         }
+        for (ReplicaNode before : nodes.values()) {
+            ReplicaNode now = next.get(before.member().hostId());
+            if (now != null && !now.endpoint().equals(before.endpoint())) {
+                before.setUp(false); // work in progress must not reach the address's next owner
+            }
+        }
         nodes = next;
         neighbours =
                 present.members().stream()

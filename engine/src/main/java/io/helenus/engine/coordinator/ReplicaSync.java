@@ -104,6 +104,7 @@ public final class ReplicaSync {
         Map<ReplicaNode, String> corrupt = new LinkedHashMap<>(); // in the next page
         boolean isDigest = usual.size() > 1;
         while (!left.isEmpty()) {
+            requireSameAddresses(usual);
             RangeQuestion question =
                     new RangeQuestion(
                             table, ROWS_MAX, bytesMax, GracePeriod.ENDLESS, left.nextPage());
@@ -134,6 +135,17 @@ public final class ReplicaSync {
             }
             isDigest = page.isSame();
             pace.passed(page.bytes(), written);
+        }
+    }
+
+    /// A node can restart elsewhere between two pages, and another node can take its address.
+    private void requireSameAddresses(Set<ReplicaNode> nodes) throws ReplicaSyncException {
+        for (ReplicaNode node : nodes) {
+            ReplicaNode now = replicas.node(node.member().hostId());
+            if (!node.isSelf() && (now == null || !now.endpoint().equals(node.endpoint()))) {
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE, "%s is no longer at that address".formatted(node));
+            }
         }
     }
 

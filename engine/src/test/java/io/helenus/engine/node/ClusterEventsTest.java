@@ -13,7 +13,10 @@ import io.helenus.engine.cluster.ClusterTransformation.FinishJoin;
 import io.helenus.engine.cluster.ClusterTransformation.Register;
 import io.helenus.engine.cluster.ClusterTransformation.Remove;
 import io.helenus.engine.cluster.ClusterTransformation.StartLeave;
+import io.helenus.engine.cluster.ClusterTransformation.Update;
+import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.transport.ServerEvent;
+import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
 import io.helenus.gossip.exchange.StateKey;
 import java.util.ArrayList;
@@ -71,6 +74,23 @@ class ClusterEventsTest {
         ready(true);
         events.changed(JOINED);
         heard();
+    }
+
+    @Test
+    void aNodeThatChangesItsAddressIsRemovedAndAddedAndItsPlaceholderIsNeverPublished() {
+        events.changed(JOINED);
+        ready(true);
+        up();
+        heard("UP");
+        Endpoint placeholder = PlaceholderAddress.of(host(2));
+        String release = node(2).release();
+        ClusterState displaced = apply(JOINED, new Update(host(2), placeholder, placeholder, release));
+        events.changed(displaced);
+        heard("REMOVED_NODE");
+        events.changed(apply(displaced, new Update(host(2), endpoint(3), node(3).nativeEndpoint(), release)));
+        events.changed(endpoint(3), StateKey.NATIVE_READY.number(), "true");
+        events.up(endpoint(3));
+        assertThat(told).containsExactly("NEW_NODE /127.0.0.3:9042", "UP /127.0.0.3:9042");
     }
 
     @Test
