@@ -84,10 +84,14 @@ class ClusterEventsTest {
         heard("UP");
         Endpoint placeholder = PlaceholderAddress.of(host(2));
         String release = node(2).release();
-        ClusterState displaced = apply(JOINED, new Update(host(2), placeholder, placeholder, release));
+        ClusterState displaced =
+                apply(JOINED, new Update(host(2), placeholder, placeholder, release));
         events.changed(displaced);
         heard("REMOVED_NODE");
-        events.changed(apply(displaced, new Update(host(2), endpoint(3), node(3).nativeEndpoint(), release)));
+        events.changed(
+                apply(
+                        displaced,
+                        new Update(host(2), endpoint(3), node(3).nativeEndpoint(), release)));
         events.changed(endpoint(3), StateKey.NATIVE_READY.number(), "true");
         events.up(endpoint(3));
         assertThat(told).containsExactly("NEW_NODE /127.0.0.3:9042", "UP /127.0.0.3:9042");
