@@ -1,5 +1,6 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.files.LogFiles;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;

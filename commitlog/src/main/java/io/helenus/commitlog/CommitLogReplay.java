@@ -1,5 +1,7 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.files.LogFile;
+import io.helenus.commitlog.files.LogFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.files.LogFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

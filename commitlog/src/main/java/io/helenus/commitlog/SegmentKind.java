@@ -7,7 +7,7 @@ public enum SegmentKind {
     MAPPED,
     /// A `java.lang.foreign` mapping. Needs no JVM flags, so embedded nodes use it.
     MEMORY_SEGMENT,
-    /// Positional writes through [LogFile], so that a simulated or failing disk sees each of them. The
+    /// Positional writes through [io.helenus.commitlog.files.LogFile], so that a simulated or failing disk sees each of them. The
     /// appending thread makes the system call.
     CHANNEL
 }

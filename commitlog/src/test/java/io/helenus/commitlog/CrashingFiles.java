@@ -1,5 +1,8 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.files.LogFile;
+import io.helenus.commitlog.files.LogFiles;
+import io.helenus.commitlog.files.NioLogFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

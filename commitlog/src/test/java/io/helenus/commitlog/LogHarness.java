@@ -1,5 +1,7 @@
 package io.helenus.commitlog;
 
+import io.helenus.commitlog.files.LogFiles;
+import io.helenus.commitlog.files.NioLogFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

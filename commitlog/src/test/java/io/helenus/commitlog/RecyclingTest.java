@@ -3,6 +3,7 @@ package io.helenus.commitlog;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.commitlog.LogHarness.Replayed;
+import io.helenus.commitlog.files.NioLogFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

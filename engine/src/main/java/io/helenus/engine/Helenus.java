@@ -8,7 +8,7 @@ import io.helenus.engine.cluster.identity.SeedNames;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.messaging.MessagingOptions;
+import io.helenus.engine.messaging.connection.MessagingOptions;
 import io.helenus.engine.node.BroadcastAddresses;
 import io.helenus.engine.node.ClusterOptions;
 import io.helenus.engine.node.CompactionOptions;

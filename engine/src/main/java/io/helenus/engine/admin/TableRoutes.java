@@ -4,7 +4,7 @@ import io.helenus.engine.json.Json;
 import io.helenus.engine.metrics.Distribution;
 import io.helenus.engine.metrics.Measure;
 import io.helenus.engine.metrics.NodeMetrics;
-import io.helenus.engine.schema.CompactionParams;
+import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.Snapshot;
 import io.helenus.engine.storage.StorageEngine;

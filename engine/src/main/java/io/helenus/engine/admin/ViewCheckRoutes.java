@@ -3,7 +3,7 @@ package io.helenus.engine.admin;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.view.ViewCheck;
+import io.helenus.engine.view.check.ViewCheck;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

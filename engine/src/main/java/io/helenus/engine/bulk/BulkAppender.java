@@ -6,7 +6,7 @@ import io.helenus.engine.query.plan.MutationTarget;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.plan.WriteTimes;
 import io.helenus.engine.query.term.ColumnSpec;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
 import io.helenus.engine.storage.mutation.MutationWriter;

@@ -1,7 +1,7 @@
 package io.helenus.engine.bulk;
 
 import io.helenus.engine.query.term.ColumnSpec;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.TableSchema;
 import java.io.IOException;
 import java.nio.file.Path;

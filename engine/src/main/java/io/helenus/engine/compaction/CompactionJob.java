@@ -1,11 +1,11 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
-import io.helenus.engine.storage.FileRuns;
-import io.helenus.engine.storage.RunCursor;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.TimestampsOutside;
+import io.helenus.engine.storage.read.FileRuns;
+import io.helenus.engine.storage.read.RunCursor;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.MergeCursor;

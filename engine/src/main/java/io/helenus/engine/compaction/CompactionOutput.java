@@ -1,9 +1,9 @@
 package io.helenus.engine.compaction;
 
-import io.helenus.engine.storage.IndexBuild;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.SSTableDraft;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.index.IndexBuild;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.SSTableWriter;
 import io.helenus.sstable.model.ByteWriter;

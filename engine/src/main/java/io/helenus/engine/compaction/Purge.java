@@ -1,7 +1,7 @@
 package io.helenus.engine.compaction;
 
-import io.helenus.engine.storage.DroppedContent;
 import io.helenus.engine.storage.TimestampsOutside;
+import io.helenus.engine.storage.read.DroppedContent;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.PurgeRules;
 import io.helenus.sstable.model.RowKeys;

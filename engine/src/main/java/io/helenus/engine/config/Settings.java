@@ -1,8 +1,8 @@
 package io.helenus.engine.config;
 
 import io.helenus.commitlog.CommitLogOptions;
-import io.helenus.engine.coordinator.RequestTimeouts;
 import io.helenus.engine.hints.HintsOptions;
+import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.transport.TransportOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

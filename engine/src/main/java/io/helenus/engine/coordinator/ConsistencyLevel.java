@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator;
 
+import io.helenus.engine.placement.ReplicaNode;
 import org.jspecify.annotations.Nullable;
 
 /// Consistency levels; the ordinal is the native protocol's number.
@@ -36,7 +37,7 @@ public enum ConsistencyLevel {
         return this == LOCAL_ONE || this == LOCAL_QUORUM || this == LOCAL_SERIAL;
     }
 
-    boolean counts(ReplicaNode replica) {
+    public boolean counts(ReplicaNode replica) {
         return replica.isInLocalDatacenter() || !isLocal();
     }
 }

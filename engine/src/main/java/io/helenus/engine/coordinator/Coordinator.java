@@ -1,18 +1,53 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.commitlog.CommitLogException;
-import io.helenus.engine.coordinator.clock.ClockGuard;
-import io.helenus.engine.coordinator.clock.ClockProbe;
-import io.helenus.engine.coordinator.paxos.Ballots;
+import io.helenus.engine.batchlog.BatchIds;
+import io.helenus.engine.batchlog.Batchlog;
+import io.helenus.engine.batchlog.LoggedBatchWriter;
+import io.helenus.engine.clock.ClockGuard;
+import io.helenus.engine.clock.ClockProbe;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.ReadExecutor;
+import io.helenus.engine.coordinator.request.ClientErrors;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
+import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.coordinator.request.SpeculativeRetryTimer;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.coordinator.write.ReplayWriter;
+import io.helenus.engine.coordinator.write.ReplicatedWrites;
+import io.helenus.engine.coordinator.write.TruncateRound;
+import io.helenus.engine.coordinator.write.WriteCompletion;
+import io.helenus.engine.counter.CounterLeader;
+import io.helenus.engine.counter.ReplicatedCounterWrites;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.hints.HintSender;
 import io.helenus.engine.hints.Hints;
 import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.storage.Followers;
+import io.helenus.engine.paxos.Ballots;
+import io.helenus.engine.paxos.ConditionalWrite;
+import io.helenus.engine.paxos.PaxosAcceptor;
+import io.helenus.engine.paxos.PaxosRequest;
+import io.helenus.engine.paxos.PaxosRequests;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.repair.DurabilityBarrier;
+import io.helenus.engine.repair.ReplicaSync;
+import io.helenus.engine.replica.CounterClock;
+import io.helenus.engine.replica.PartitionLocks;
+import io.helenus.engine.replica.ReplicaAdmission;
+import io.helenus.engine.replica.ReplicaReader;
+import io.helenus.engine.replica.ReplicaServer;
+import io.helenus.engine.replica.ReplicaWriter;
+import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageFullException;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.view.update.BaseTableWriter;
+import io.helenus.engine.view.update.ViewUpdateSender;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -28,19 +63,19 @@ import org.jspecify.annotations.Nullable;
 /// has failed. Any thread; nothing blocks.
 public final class Coordinator {
     private final StorageEngine storage;
-    private final FailureAnswers failures;
-    private final PartitionQueues queues;
+    private final ClientErrors failures;
+    private final PartitionLocks queues;
     private final CounterClock counterClock;
-    private final CounterWrites counters;
+    private final CounterLeader counters;
     private final ClusterReplicas replicas;
-    private final FollowedWrites followed;
-    private final LocalWrites writes;
-    private final ReplicaCalls calls;
-    private final SpreadWrites spreadWrites;
-    private final SpreadCounters spreadCounters;
+    private final BaseTableWriter followed;
+    private final ReplicaWriter writes;
+    private final ReplicaClient calls;
+    private final ReplicatedWrites spreadWrites;
+    private final ReplicatedCounterWrites spreadCounters;
     private final PaxosRequests paxos;
     private final HintSender hintSender;
-    private final LoggedBatches loggedBatches;
+    private final LoggedBatchWriter loggedBatches;
     private final Batchlog batchlog;
     private final CoordinatorEnvironment environment;
     private final ReplicaServer server;
@@ -50,29 +85,29 @@ public final class Coordinator {
     public Coordinator(StorageEngine storage, CoordinatorEnvironment environment) {
         this.storage = storage;
         this.environment = environment;
-        queues = new PartitionQueues(environment.queued());
-        failures = new FailureAnswers(environment.self());
+        queues = new PartitionLocks(environment.queued());
+        failures = new ClientErrors(environment.self());
         counterClock = new CounterClock(environment.hostId(), environment.wallMicros());
         environment.clock().track(counterClock);
         barrier = new DurabilityBarrier(storage, environment);
         counters =
-                new CounterWrites(
+                new CounterLeader(
                         this::newReads,
                         this::readFailed,
                         queues,
                         counterClock,
                         environment.queued());
         replicas = environment.replicas();
-        RangeServer ranges = new RangeServer(storage, environment.readers());
-        followed = new FollowedWrites(storage, environment.queued(), environment.wallMicros());
+        ReplicaReader ranges = new ReplicaReader(storage, environment.readers());
+        followed = new BaseTableWriter(storage, environment.queued(), environment.wallMicros());
         ReplicaAdmission admission =
                 new ReplicaAdmission(
                         storage, environment.epochs(), environment.nanoTime(), environment.timer());
         writes =
-                new LocalWrites(
+                new ReplicaWriter(
                         storage, followed, admission, environment.timeouts().write().toNanos());
         calls =
-                new ReplicaCalls(
+                new ReplicaClient(
                         ranges,
                         writes,
                         admission,
@@ -81,11 +116,11 @@ public final class Coordinator {
                         environment.timeouts(),
                         failures,
                         environment.wallMicros(),
-                        new LateAnswers(environment.nanoTime(), environment.timer()),
+                        new SpeculativeRetryTimer(environment.nanoTime(), environment.timer()),
                         environment.random());
         LongSupplier wallMicros = environment.wallMicros();
         RandomGenerator random = environment.random();
-        LateWrites late = new LateWrites(calls, environment.tables(), wallMicros);
+        ReplayWriter late = new ReplayWriter(calls, environment.tables(), wallMicros);
         hintSender = new HintSender(storage, replicas, calls, late, wallMicros, random);
         batchlog =
                 new Batchlog(
@@ -98,14 +133,15 @@ public final class Coordinator {
         BatchIds batchIds = new BatchIds(wallMicros, random);
         environment.clock().track(batchIds);
         followed.passTo(
-                new FollowingReplicas(storage, calls, batchlog, environment.tables(), batchIds),
+                new ViewUpdateSender(storage, calls, batchlog, environment.tables(), batchIds),
                 batchlog,
                 batchIds);
-        spreadWrites = new SpreadWrites(calls);
-        loggedBatches = new LoggedBatches(calls, batchlog, replicas, batchIds, random);
-        spreadCounters = new SpreadCounters(calls, counters, spreadWrites, environment.tables());
-        PaxosServer ballots =
-                new PaxosServer(
+        spreadWrites = new ReplicatedWrites(calls);
+        loggedBatches = new LoggedBatchWriter(calls, batchlog, replicas, batchIds, random);
+        spreadCounters =
+                new ReplicatedCounterWrites(calls, counters, spreadWrites, environment.tables());
+        PaxosAcceptor ballots =
+                new PaxosAcceptor(
                         storage,
                         ranges,
                         environment.queued(),
@@ -153,7 +189,7 @@ public final class Coordinator {
     /// @return complete when nothing is left
     public CompletionStage<Void> handOver(Hints hints) {
         hintSender.leave();
-        return new Handover(
+        return new DecommissionHandover(
                         batchlog,
                         hints,
                         calls,
@@ -173,7 +209,7 @@ public final class Coordinator {
     /// @param from key of the first row, or what it begins with
     /// @param schemaEpoch that other nodes have to know
     /// @return what it was told, once this node has written it or keeps it for others
-    public CompletionStage<Followers.Existing> tellFollower(
+    public CompletionStage<AttachedViews.Existing> tellFollower(
             TableStore table, UUID follower, byte[] from, long schemaEpoch) {
         return followed.tell(table, follower, from, schemaEpoch);
     }
@@ -201,8 +237,8 @@ public final class Coordinator {
     }
 
     /// For one thread.
-    public Reads newReads() {
-        return new Reads(storage.newReadContext(), calls);
+    public ReadExecutor newReads() {
+        return new ReadExecutor(storage.newReadContext(), calls);
     }
 
     /// What a client is told of a read that met damage or a broken disk. Damage is noted.
@@ -217,7 +253,7 @@ public final class Coordinator {
     ///
     /// @param end told if this returns false
     /// @return whether it is done
-    public boolean write(ServedTable table, ByteWriter mutation, WriteEnd end) {
+    public boolean write(ReplicatedTable table, ByteWriter mutation, WriteCompletion end) {
         end.with(failures);
         if (!table.replicas().areHereOnly()) {
             return spreadWrites.write(table, mutation, end);
@@ -238,7 +274,7 @@ public final class Coordinator {
     ///
     /// @param end told if this returns false
     /// @return whether it is done
-    public boolean write(MutationBatch batch, WriteEnd end) {
+    public boolean write(MutationBatch batch, WriteCompletion end) {
         end.with(failures);
         if (!batch.isHereOnly()) {
             return end.type() == WriteType.BATCH
@@ -252,12 +288,12 @@ public final class Coordinator {
     ///
     /// @param end told if this returns false
     /// @return whether it is done
-    public boolean writeDecided(MutationBatch batch, WriteEnd end) {
+    public boolean writeDecided(MutationBatch batch, WriteCompletion end) {
         return writeAlone(batch, true, end.with(failures));
     }
 
     /// Writes to keyspaces that have no other replica.
-    private boolean writeAlone(MutationBatch batch, boolean forced, WriteEnd end) {
+    private boolean writeAlone(MutationBatch batch, boolean forced, WriteCompletion end) {
         try {
             if (!storage.mayWrite()) {
                 defer(batch.writes(), forced, end);
@@ -274,10 +310,10 @@ public final class Coordinator {
     /// timeout applies: that node may have streamed the range without the write.
     ///
     /// @return false, as the write is not done
-    private boolean pending(List<KeyspaceReplicas> keyspaces, WriteEnd end) {
+    private boolean pending(List<KeyspaceReplicas> keyspaces, WriteCompletion end) {
         LongSupplier nanoTime = environment.nanoTime();
         long deadline = nanoTime.getAsLong() + environment.timeouts().write().toNanos();
-        WriteEnd _ =
+        WriteCompletion _ =
                 end.expiresWhen(
                         () -> !areHereOnly(keyspaces) && nanoTime.getAsLong() - deadline >= 0);
         return false;
@@ -296,14 +332,14 @@ public final class Coordinator {
     /// soon no longer read from.
     ///
     /// @param forced seen after its record has been forced
-    private void defer(WriteBatch borrowed, boolean forced, WriteEnd end) {
+    private void defer(WriteBatch borrowed, boolean forced, WriteCompletion end) {
         writes.enqueue(borrowed.copy(), forced, end);
     }
 
     /// Writes what additions to counters have become.
     ///
     /// @return whether it is done
-    boolean writeResolved(WriteBatch batch, WriteEnd end) {
+    boolean writeResolved(WriteBatch batch, WriteCompletion end) {
         try {
             if (!storage.mayWrite()) {
                 defer(batch, false, end);
@@ -330,7 +366,8 @@ public final class Coordinator {
     /// @param increments a mutation with [io.helenus.engine.storage.mutation.MutationWriter#increments]
     /// @param end told if this returns false
     /// @return whether it is done
-    public boolean add(Reads reads, ServedTable table, ByteWriter increments, WriteEnd end) {
+    public boolean add(
+            ReadExecutor reads, ReplicatedTable table, ByteWriter increments, WriteCompletion end) {
         if (!table.replicas().areHereOnly()) {
             return spreadCounters.add(
                     new MutationBatch().add(table, increments), end.with(failures));
@@ -345,7 +382,7 @@ public final class Coordinator {
     /// @param reads of this thread; not in use
     /// @param end told if this returns false
     /// @return whether it is done
-    public boolean add(Reads reads, MutationBatch increments, WriteEnd end) {
+    public boolean add(ReadExecutor reads, MutationBatch increments, WriteCompletion end) {
         if (!increments.isHereOnly()) {
             return spreadCounters.add(increments, end.with(failures));
         }
@@ -354,7 +391,7 @@ public final class Coordinator {
     }
 
     /// Takes all rows of a table away, on all nodes; does not wait for it.
-    public CompletionStage<?> truncate(ServedTable table) {
+    public CompletionStage<?> truncate(ReplicatedTable table) {
         return table.replicas().areHereOnly()
                 ? writes.truncate(table.store())
                 : new TruncateRound(calls, writes, replicas.others(), table).begin();
@@ -400,7 +437,7 @@ public final class Coordinator {
     }
 
     /// For writes that depend on what is there.
-    public PartitionQueues queues() {
+    public PartitionLocks queues() {
         return queues;
     }
 }

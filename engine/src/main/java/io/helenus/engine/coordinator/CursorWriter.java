@@ -1,7 +1,13 @@
 package io.helenus.engine.coordinator;
 
+import io.helenus.engine.batchlog.BatchlogEntry;
 import io.helenus.engine.messaging.Timer;
-import io.helenus.engine.storage.Followers;
+import io.helenus.engine.replica.ReplicaWriter;
+import io.helenus.engine.replica.WriteOrigin;
+import io.helenus.engine.replica.protocol.MutationSplitter;
+import io.helenus.engine.replica.protocol.RequestDroppedException;
+import io.helenus.engine.replica.protocol.WritePayload;
+import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.storage.mutation.WriteCallback;
@@ -31,7 +37,7 @@ public final class CursorWriter {
     private static final long WRITE_MINUTES_MAX = 5;
     private static final long FLUSH_MINUTES_MAX = 30;
 
-    private final LocalWrites writes;
+    private final ReplicaWriter writes;
     private final Timer timer;
     private final TableStore table;
     private final long schemaEpoch;
@@ -42,7 +48,7 @@ public final class CursorWriter {
     private ByteWriter batch = WritePayload.begin(false);
     private int batchCount;
 
-    CursorWriter(LocalWrites writes, Timer timer, TableStore table, long schemaEpoch) {
+    CursorWriter(ReplicaWriter writes, Timer timer, TableStore table, long schemaEpoch) {
         this.timer = timer;
         this.writes = writes;
         this.table = table;
@@ -121,7 +127,7 @@ public final class CursorWriter {
         if (open == null || open.isEmpty()) {
             return;
         }
-        for (ByteWriter part : MutationParts.of(open.finish(), writes.recordBytesMax() / 4)) {
+        for (ByteWriter part : MutationSplitter.of(open.finish(), writes.recordBytesMax() / 4)) {
             if (batchCount == BATCH_PARTITIONS
                     || batch.length() + part.length() > mutationBytesMax) {
                 writeBatch();
@@ -158,9 +164,9 @@ public final class CursorWriter {
 
     /// A flush also covers keyspaces with `durable_writes = false`, which a commit log sync would not.
     private void flush() throws IOException {
-        Followers views = table.followers();
+        AttachedViews views = table.followers();
         List<UUID> ids = new ArrayList<>(views == null ? List.of() : views.tables());
-        ids.add(BatchRow.table());
+        ids.add(BatchlogEntry.table());
         ids.add(table.name().id());
         for (UUID id : ids) {
             TableStore store = table.engine().table(id);

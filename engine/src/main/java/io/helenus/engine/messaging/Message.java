@@ -38,7 +38,7 @@ public record Message(
             this.number = number;
         }
 
-        int number() {
+        public int number() {
             return number;
         }
 
@@ -81,7 +81,7 @@ public record Message(
     }
 
     /// One that is meant for several nodes.
-    Message(
+    public Message(
             Verb verb,
             Kind kind,
             long id,
@@ -103,7 +103,7 @@ public record Message(
     }
 
     /// What is sent after the header, before it is compressed.
-    int bodyBytes() {
+    public int bodyBytes() {
         return payload.remaining() + (route == null ? 0 : route.bytes());
     }
 }

@@ -34,12 +34,12 @@ public enum Verb {
     READ_DIGEST(12, false, Duration.ofSeconds(10)),
     /// Since version 3: fsync everything acknowledged so far; see `DurabilityBarrier` in the coordinator.
     SYNC(21, false, Duration.ofMinutes(1)),
-    /// Since version 3: read the system clock; see [io.helenus.engine.coordinator.clock].
+    /// Since version 3: read the system clock; see [io.helenus.engine.clock].
     CLOCK(22, true, Duration.ofSeconds(5)),
-    /// A request of [io.helenus.engine.rebalance].
+    /// A request of [io.helenus.engine.topology].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));
 
-    static final int NUMBER_MAX = 0xffff;
+    public static final int NUMBER_MAX = 0xffff;
 
     private static final Verb[] BY_NUMBER = byNumber();
 

@@ -3,7 +3,7 @@
 /// time-outs, and finds the handler of each [io.helenus.engine.messaging.Verb]. Whatever nodes agree on,
 /// ask or tell each other goes through a messenger; streams of files have connections of their own.
 ///
-/// In a real node the transport is [io.helenus.engine.messaging.NettyTransport]; a simulation puts its
+/// In a real node the transport is [io.helenus.engine.messaging.connection.NettyTransport]; a simulation puts its
 /// own network in its place, and all above stays the same.
 ///
 /// To add a verb: a constant in `Verb` with a number of its own, and a handler that is registered before
@@ -38,7 +38,7 @@
 ///
 /// Messages are addressed by IP address and port, but an address may pass from one node to another. The
 /// accepting side of a connection therefore presents its host id, and the connecting side compares it with
-/// the one that its [io.helenus.engine.messaging.HostDirectory] has for the address. While they differ,
+/// the one that its [io.helenus.engine.messaging.connection.HostDirectory] has for the address. While they differ,
 /// messages of the small and large lanes are dropped as unreachable. The urgent lane stays open: gossip and
 /// the metadata log carry host ids themselves, and are how the new address gets registered. A peer of
 /// version 2 checks nothing, so a node refuses that peer's small and large lanes while its own address is
@@ -60,7 +60,7 @@
 ///
 /// The age of a message on its way is told without comparing clocks: each says the sender's monotonic
 /// time, the receiver takes the fastest one of the connection for one without delay, and what others
-/// need more is their delay ([io.helenus.engine.messaging.TransitClock]).
+/// need more is their delay ([io.helenus.engine.messaging.connection.TransitClock]).
 ///
 /// # One message for several nodes
 ///
@@ -97,7 +97,7 @@
 ///
 /// # Memory
 ///
-/// [io.helenus.engine.messaging.MessagingOptions] has the limits. What is queued and not yet taken by
+/// [io.helenus.engine.messaging.connection.MessagingOptions] has the limits. What is queued and not yet taken by
 /// the socket counts for its lane and, but for the urgent lane, for the whole node; a message that does
 /// not fit is dropped at once. Who does not take its answers is not read from. What has arrived and is not yet handled counts for its connection and,
 /// but for urgent ones, for the whole node; above the limit nothing more is read there, and TCP holds
@@ -109,7 +109,7 @@
 /// # On the wire
 ///
 /// All protocols between nodes share one port, `storage_port`. The side that connects says what it wants
-/// with a [io.helenus.engine.messaging.Hello], the other accepts or closes the connection. Integers are
+/// with a [io.helenus.engine.messaging.connection.Hello], the other accepts or closes the connection. Integers are
 /// big-endian.
 ///
 /// | hello    | bytes | meaning                                                                  |

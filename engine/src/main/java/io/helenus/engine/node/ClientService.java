@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 
 /// The native protocol's port, which an operator may close and open again. Any thread; starting and
 /// stopping take turns.
-final class ClientService implements AutoCloseable {
+public final class ClientService implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
     private static final long DRAIN_MILLIS = 10_000;
 
@@ -39,7 +39,7 @@ final class ClientService implements AutoCloseable {
     }
 
     /// Listens, or goes on doing so.
-    synchronized void start() throws IOException {
+    public synchronized void start() throws IOException {
         if (closed) {
             throw new IOException("The node has been closed");
         }
@@ -60,7 +60,7 @@ final class ClientService implements AutoCloseable {
     }
 
     /// Answers what was asked, and listens no more.
-    synchronized void stop() throws InterruptedException {
+    public synchronized void stop() throws InterruptedException {
         NativeServer running = server;
         if (running != null) {
             running.stop(DRAIN_MILLIS);
@@ -70,7 +70,7 @@ final class ClientService implements AutoCloseable {
     }
 
     /// The one that listens now.
-    @Nullable NativeServer server() {
+    public @Nullable NativeServer server() {
         return server;
     }
 

@@ -2,9 +2,9 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.identity.SeedNames;
-import io.helenus.engine.coordinator.RequestTimeouts;
 import io.helenus.engine.hints.HintsOptions;
-import io.helenus.engine.messaging.MessagingOptions;
+import io.helenus.engine.messaging.connection.MessagingOptions;
+import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.GossipSettings;
 import java.nio.file.Path;

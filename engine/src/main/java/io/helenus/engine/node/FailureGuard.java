@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /// Decides what becomes of the node when its disks fail or fill: does what the policies say, and
 /// refuses writes while there is too little room. Failures are reported by any thread and acted on by
 /// the executor; room is looked at by the tick.
-final class FailureGuard {
+public final class FailureGuard {
     /// Bytes that can still be written where a directory lies.
     @FunctionalInterface
     interface Room {
@@ -84,7 +84,7 @@ final class FailureGuard {
     }
 
     /// A file contradicts itself.
-    void corrupted(String what) {
+    public void corrupted(String what) {
         switch (diskPolicy) {
             case DIE, STOP_PARANOID -> disk(what);
             case STOP, BEST_EFFORT, IGNORE -> {
@@ -94,7 +94,7 @@ final class FailureGuard {
     }
 
     /// A file cannot be read or written. A full disk is [#look]'s business.
-    void diskFailed(String what) {
+    public void diskFailed(String what) {
         switch (diskPolicy) {
             case DIE, STOP_PARANOID, STOP -> disk(what);
             case BEST_EFFORT, IGNORE -> {
@@ -122,7 +122,7 @@ final class FailureGuard {
     }
 
     /// The commit log takes no more writes.
-    void commitLogFailed(String what) {
+    public void commitLogFailed(String what) {
         String text =
                 "commit_failure_policy is %s: %s"
                         .formatted(commitPolicy.name().toLowerCase(Locale.ROOT), what);

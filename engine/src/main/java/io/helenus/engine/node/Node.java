@@ -3,34 +3,49 @@ package io.helenus.engine.node;
 import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.admin.AdminRoutes;
 import io.helenus.engine.admin.ViewCheckRoutes;
+import io.helenus.engine.admin.service.AdminService;
+import io.helenus.engine.admin.service.ClusterViewSource;
+import io.helenus.engine.admin.service.PeerFacts;
+import io.helenus.engine.admin.service.ViewBuildStatus;
+import io.helenus.engine.admin.service.ViewCheckService;
+import io.helenus.engine.clock.ClockGuard;
+import io.helenus.engine.clock.ClockWatch;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.clock.ClockGuard;
 import io.helenus.engine.hints.HintsOptions;
 import io.helenus.engine.metadatalog.ViewBuildStore;
 import io.helenus.engine.metrics.NodeMetrics;
+import io.helenus.engine.node.log.StorageLog;
+import io.helenus.engine.node.tables.IndexTableSource;
+import io.helenus.engine.node.tables.NodeVirtualTables;
+import io.helenus.engine.node.tables.PeerTableSource;
+import io.helenus.engine.node.tables.SystemViewsSource;
+import io.helenus.engine.node.tables.TableEstimates;
+import io.helenus.engine.node.tables.TableMetricRows;
 import io.helenus.engine.query.QueryProcessor;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.TraceTables;
 import io.helenus.engine.query.TracedRequests;
-import io.helenus.engine.query.term.TimeUuids;
-import io.helenus.engine.rebalance.Relocations;
-import io.helenus.engine.rebalance.Repair;
-import io.helenus.engine.rebalance.RowMovements;
+import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.repair.AntiEntropyRepair;
 import io.helenus.engine.schema.describe.DescribeAnswer;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.schema.system.NodeTables;
 import io.helenus.engine.schema.system.PendingHintsTable;
 import io.helenus.engine.schema.system.VirtualTables;
+import io.helenus.engine.schemaservice.SchemaService;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.topology.RangeMovements;
+import io.helenus.engine.topology.ReplicationChangeDriver;
 import io.helenus.engine.tracing.TraceSampling;
 import io.helenus.engine.transport.NativeServer;
 import io.helenus.engine.transport.ServerEvent;
-import io.helenus.engine.viewbuild.ViewBuilds;
+import io.helenus.engine.view.build.LocalBaseRows;
+import io.helenus.engine.view.build.ViewBuilds;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -76,10 +91,10 @@ public final class Node implements AutoCloseable {
     private @Nullable StorageEngine storage;
     private @Nullable NodeCompaction compaction;
     private volatile @Nullable ClientService clients;
-    private @Nullable NodeAdmin admin;
-    private @Nullable NodeViewChecks viewChecks; // before `admin`
+    private @Nullable AdminService admin;
+    private @Nullable ViewCheckService viewChecks; // before `admin`
     private @Nullable NodeMetadata metadata;
-    private @Nullable Repair repair; // null without other nodes
+    private @Nullable AntiEntropyRepair repair; // null without other nodes
     private volatile @Nullable NodeInternode internode;
 
     private Node(NodeOptions options, Clock clock, NodeFiles files) {
@@ -151,13 +166,13 @@ public final class Node implements AutoCloseable {
         StorageEngine engine = opened.stored().engine();
         NodeCompaction compacting = opened.compacting();
         NodeMetadata agreed = opened.agreed();
-        NodeSchema definitions = opened.definitions();
+        SchemaService definitions = opened.definitions();
         TimeUuids timeUuids = opened.timeUuids();
-        NodeCluster cluster = newCluster(definitions, agreed, opened.stored());
+        ClusterViewSource cluster = newCluster(definitions, agreed, opened.stored());
         NodeMetrics metrics = newMetrics(engine);
         NodeHints handoff = openHints(threads, agreed, opened.random());
-        NodeViewSource views = newViews(threads, compacting, engine, metrics, handoff);
-        NodeViewBuilds viewBuilds = newViewBuilds(opened, cluster);
+        SystemViewsSource views = newViews(threads, compacting, engine, metrics, handoff);
+        ViewBuildStatus viewBuilds = newViewBuilds(opened, cluster);
         VirtualTables computed =
                 newComputed(opened, cluster, metrics, handoff::rows, views, viewBuilds);
         NodeReplicas placed = NodeReplicas.follow(agreed, options, threads.requests());
@@ -179,8 +194,8 @@ public final class Node implements AutoCloseable {
                                 tables::stored,
                                 placed,
                                 handoff);
-        NodeViewChecks checks =
-                new NodeViewChecks(coordinator, tables, definitions::current, wallMicros);
+        ViewCheckService checks =
+                new ViewCheckService(coordinator, tables, definitions::current, wallMicros);
         viewChecks = checks;
         QueryProcessor queries =
                 newProcessor(
@@ -212,7 +227,7 @@ public final class Node implements AutoCloseable {
                         viewBuilds,
                         threads);
         upkeep.finishBatches(coordinator);
-        viewBuilds.begin(agreed, definitions::current, new BaseTables(engine, coordinator));
+        viewBuilds.begin(agreed, definitions::current, new LocalBaseRows(engine, coordinator));
         viewBuilds.finishTruncations(engine.tables());
         opened.events()
                 .whenImported(table -> {
@@ -246,14 +261,14 @@ public final class Node implements AutoCloseable {
 
     private VirtualTables newComputed(
             OpenedNode opened,
-            NodeCluster cluster,
+            ClusterViewSource cluster,
             NodeMetrics metrics,
             Supplier<List<PendingHintsTable.Row>> hints,
-            NodeViewSource views,
-            NodeViewBuilds viewBuilds) {
+            SystemViewsSource views,
+            ViewBuildStatus viewBuilds) {
         StorageEngine engine = opened.stored().engine();
-        NodeSchema definitions = opened.definitions();
-        NodeIndexes indexes = new NodeIndexes(definitions::current, engine);
+        SchemaService definitions = opened.definitions();
+        IndexTableSource indexes = new IndexTableSource(definitions::current, engine);
         return NodeVirtualTables.of(
                 definitions::current,
                 clusterInfo(),
@@ -262,7 +277,7 @@ public final class Node implements AutoCloseable {
                 opened.prepared()::rows,
                 opened.compacting().virtualTables(indexes::tasks),
                 views,
-                () -> TableFigures.all(engine, metrics),
+                () -> TableMetricRows.all(engine, metrics),
                 engine.snapshots(),
                 hints,
                 new TableEstimates(
@@ -275,14 +290,14 @@ public final class Node implements AutoCloseable {
                 Stream.of(
                                 indexes.virtualTables(),
                                 viewBuilds.virtualTables(definitions.current()),
-                                new NodePeerTables(
+                                new PeerTableSource(
                                                 () -> internode, opened.agreed().service()::state)
                                         .tables())
                         .flatMap(List::stream)
                         .toList());
     }
 
-    private NodeViewBuilds newViewBuilds(OpenedNode opened, NodeCluster cluster)
+    private ViewBuildStatus newViewBuilds(OpenedNode opened, ClusterViewSource cluster)
             throws IOException {
         NodeThreads threads = opened.threads();
         ViewBuildStore store =
@@ -295,7 +310,7 @@ public final class Node implements AutoCloseable {
                         threads.queuedWrites(),
                         NodeThreads.timer(threads.ticks()),
                         nanoTime);
-        return new NodeViewBuilds(
+        return new ViewBuildStatus(
                 parts.add("builds of materialized views", builds),
                 opened.definitions().hostId(),
                 cluster::view,
@@ -305,7 +320,7 @@ public final class Node implements AutoCloseable {
 
     private TracedRequests newTraced(
             QueryProcessor queries,
-            NodeSchema definitions,
+            SchemaService definitions,
             NodeThreads threads,
             TimeUuids timeUuids,
             TraceSampling sampling) {
@@ -344,9 +359,9 @@ public final class Node implements AutoCloseable {
                         agreed.service()));
     }
 
-    private RowMovements newMovements(
+    private RangeMovements newMovements(
             NodeMetadata agreed, Coordinator coordinator, NodeThreads threads) {
-        return new RowMovements(
+        return new RangeMovements(
                 agreed.service(),
                 coordinator.sync(),
                 threads.requests().orElse(threads.queuedWrites()),
@@ -367,13 +382,13 @@ public final class Node implements AutoCloseable {
                 nanoTime);
     }
 
-    private NodeViewSource newViews(
+    private SystemViewsSource newViews(
             NodeThreads threads,
             NodeCompaction compacting,
             StorageEngine engine,
             NodeMetrics metrics,
             NodeHints handoff) {
-        return new NodeViewSource(
+        return new SystemViewsSource(
                 options.operations().settings(),
                 threads,
                 compacting,
@@ -403,12 +418,12 @@ public final class Node implements AutoCloseable {
     }
 
     private QueryProcessor newProcessor(
-            NodeSchema definitions,
+            SchemaService definitions,
             NodeCatalog tables,
             Coordinator coordinator,
             SavedStatements prepared,
             TimeUuids timeUuids,
-            NodeCluster cluster,
+            ClusterViewSource cluster,
             NodeMetrics metrics) {
         return new QueryProcessor(
                 definitions,
@@ -434,13 +449,13 @@ public final class Node implements AutoCloseable {
     /// @return whether it looks for no other nodes
     private boolean startInternode(
             StorageEngine engine,
-            NodeSchema definitions,
+            SchemaService definitions,
             NodeMetadata agreed,
             SecureRandom random,
             NodeReplicas placed,
             NodeHints handoff,
             Coordinator coordinator,
-            NodeViewBuilds viewBuilds,
+            ViewBuildStatus viewBuilds,
             NodeThreads threads)
             throws IOException {
         if (options.storagePort() == 0) {
@@ -455,7 +470,7 @@ public final class Node implements AutoCloseable {
             clusterEvents.changed(known);
         }
         agreed.service().addListener((_, after) -> clusterEvents.changed(after));
-        RowMovements movements = newMovements(agreed, coordinator, threads);
+        RangeMovements movements = newMovements(agreed, coordinator, threads);
         agreed.membership().movesRowsWith(movements, () -> coordinator.handOver(handoff.hints()));
         repair = movements.repair();
         NodeInternode made =
@@ -486,8 +501,8 @@ public final class Node implements AutoCloseable {
                             movements.connect(messages, this::isUp);
                         });
         internode = made;
-        Relocations relocations =
-                new Relocations(
+        ReplicationChangeDriver relocations =
+                new ReplicationChangeDriver(
                         agreed.service(),
                         agreed.steps(),
                         threads.requests().orElse(threads.queuedWrites()),
@@ -545,21 +560,21 @@ public final class Node implements AutoCloseable {
 
     private void startAdmin(
             StorageEngine engine,
-            NodeSchema definitions,
+            SchemaService definitions,
             NodeCompaction compacting,
-            NodeCluster cluster,
+            ClusterViewSource cluster,
             StorageLog events,
             NodeMetrics metrics,
             NodeHints handoff,
-            NodeViewSource views,
-            NodeViewBuilds viewBuilds,
+            SystemViewsSource views,
+            ViewBuildStatus viewBuilds,
             TraceSampling sampling,
             NodeThreads threads)
             throws IOException {
-        NodeAdmin started =
+        AdminService started =
                 parts.add(
                         "administration",
-                        new NodeAdmin(
+                        new AdminService(
                                 options.clusterName(),
                                 engine,
                                 events,
@@ -593,18 +608,19 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    private List<AdminRoute> withViewChecks(Collection<AdminRoute> routes, NodeSchema definitions) {
+    private List<AdminRoute> withViewChecks(
+            Collection<AdminRoute> routes, SchemaService definitions) {
         List<AdminRoute> all = new ArrayList<>(routes);
-        NodeViewChecks checks = viewChecks;
+        ViewCheckService checks = viewChecks;
         if (checks != null) {
             all.addAll(new ViewCheckRoutes(definitions::current, checks).routes());
         }
         return all;
     }
 
-    private NodeCluster newCluster(
-            NodeSchema definitions, NodeMetadata agreed, NodeStorage stored) {
-        return new NodeCluster(
+    private ClusterViewSource newCluster(
+            SchemaService definitions, NodeMetadata agreed, NodeStorage stored) {
+        return new ClusterViewSource(
                 agreed.service()::state,
                 peerFacts,
                 this::epochOf,
@@ -629,7 +645,7 @@ public final class Node implements AutoCloseable {
         return others == null ? 0 : others.epochOf(other);
     }
 
-    private NodeInfo local(NodeSchema definitions) {
+    private NodeInfo local(SchemaService definitions) {
         InetSocketAddress forNodes = options.addressForNodes();
         InetSocketAddress wanted = options.nativeAddress();
         InetSocketAddress listening = nativeAddress();

@@ -1,8 +1,8 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.coordinator.ClusterReplicas;
-import io.helenus.engine.coordinator.ServedTable;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.Tables;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Which store or computation stands behind a table, and what executes functions. Stateless; any thread.
-final class NodeCatalog implements Tables {
+public final class NodeCatalog implements Tables {
     private final StorageEngine storage;
     private final VirtualTables virtualTables;
     private final ClusterReplicas replicas;
@@ -50,7 +50,7 @@ final class NodeCatalog implements Tables {
     }
 
     /// For what other nodes ask; null if this one does not have the table.
-    @Nullable ServedTable stored(UUID id) {
+    @Nullable ReplicatedTable stored(UUID id) {
         Schema now = schema.get();
         TableSchema table = now.table(id);
         if (table == null || storage.table(id) == null) {
@@ -61,14 +61,14 @@ final class NodeCatalog implements Tables {
     }
 
     @Override
-    public ServedTable stored(KeyspaceSchema keyspace, TableSchema table) {
+    public ReplicatedTable stored(KeyspaceSchema keyspace, TableSchema table) {
         TableStore store = storage.table(table.id());
         if (store == null) {
             throw CqlException.invalid(
                     "Table %s cannot be used: its files could not be opened, see the node's log"
                             .formatted(table));
         }
-        return new ServedTable(
+        return new ReplicatedTable(
                 store,
                 replicas.of(keyspace.name(), keyspace.replication()),
                 table.hasStatic(),

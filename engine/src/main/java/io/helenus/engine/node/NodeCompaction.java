@@ -5,12 +5,14 @@ import io.helenus.engine.compaction.CompactionManager;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.compaction.OwnedTokens;
 import io.helenus.engine.compaction.TableCompaction;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.node.log.CompactionLog;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.CompactionTables;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.schemaservice.TableCompactions;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
@@ -31,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /// The node's compactions and their threads, which come when there is something to do and go after
 /// it. There are never more steps at a time than compactions, plus one that plans.
-final class NodeCompaction implements AutoCloseable {
+public final class NodeCompaction implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCompaction.class);
     private static final long IDLE_SECONDS = 10;
     private static final long END_SECONDS = 30;
@@ -80,25 +82,25 @@ final class NodeCompaction implements AutoCloseable {
                         options.throughputMiB());
     }
 
-    Compactions compactions() {
+    public Compactions compactions() {
         return manager;
     }
 
     /// How a table is to be compacted.
     ///
     /// @throws RuntimeException if its options make no sense
-    TableCompaction optionsOf(KeyspaceSchema keyspace, TableSchema table) {
+    public TableCompaction optionsOf(KeyspaceSchema keyspace, TableSchema table) {
         HiddenCells hidden = HiddenCells.of(keyspace, table);
         return TableCompactions.of(table, hidden, options.allowUnsafeExpiration());
     }
 
     /// A table was opened or altered.
-    void alter(TableStore store, KeyspaceSchema keyspace, TableSchema table) {
+    public void alter(TableStore store, KeyspaceSchema keyspace, TableSchema table) {
         manager.alter(store, optionsOf(keyspace, table));
     }
 
     /// A table is about to be dropped.
-    void forget(TableStore store) {
+    public void forget(TableStore store) {
         manager.forget(store);
     }
 

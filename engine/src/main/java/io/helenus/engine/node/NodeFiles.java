@@ -1,7 +1,7 @@
 package io.helenus.engine.node;
 
-import io.helenus.commitlog.LogFiles;
-import io.helenus.commitlog.NioLogFiles;
+import io.helenus.commitlog.files.LogFiles;
+import io.helenus.commitlog.files.NioLogFiles;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.NioMetadataFiles;
 import io.helenus.engine.storage.files.NioStorageFiles;

@@ -1,7 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.gossip.LocalState;
-import io.helenus.engine.messaging.NettyTransport;
+import io.helenus.engine.messaging.connection.NettyTransport;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.gossip.exchange.StateKey;

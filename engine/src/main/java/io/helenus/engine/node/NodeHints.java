@@ -4,12 +4,12 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.coordinator.MissedWrites;
 import io.helenus.engine.hints.Hints;
 import io.helenus.engine.hints.HintsEnvironment;
 import io.helenus.engine.hints.HintsOptions;
 import io.helenus.engine.hints.PendingHints;
 import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.replica.HintSink;
 import io.helenus.engine.schema.system.PendingHintsTable;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.gossip.Endpoint;
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
 /// The node's [Hints], with a thread of their own that is there while it has something to do. The log says
 /// who belongs to the cluster, gossip which addresses are up, each on a thread of its own and in any order;
 /// hints want to know which hosts are.
-final class NodeHints implements GossipListener, MissedWrites, AutoCloseable {
+final class NodeHints implements GossipListener, HintSink, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeHints.class);
     private static final long IDLE_SECONDS = 30;
     private static final long END_SECONDS = 30;

@@ -13,15 +13,15 @@ import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.cluster.identity.AddressClaims;
 import io.helenus.engine.cluster.identity.PeerDirectory;
 import io.helenus.engine.cluster.identity.SeedResolver;
-import io.helenus.engine.messaging.Hello;
-import io.helenus.engine.messaging.HostDirectory;
-import io.helenus.engine.messaging.InternodeServer;
 import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.NettyTransport;
 import io.helenus.engine.messaging.PeerStatistics;
-import io.helenus.engine.messaging.Sockets;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.messaging.VerbStatistics;
+import io.helenus.engine.messaging.connection.Hello;
+import io.helenus.engine.messaging.connection.HostDirectory;
+import io.helenus.engine.messaging.connection.InternodeServer;
+import io.helenus.engine.messaging.connection.NettyTransport;
+import io.helenus.engine.messaging.connection.Sockets;
 import io.helenus.engine.streaming.StreamService;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.ClusterIdentity;
@@ -58,7 +58,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The thread `helenus-gossip` owns gossip and runs the timers of messages; it starts with the first
 /// thing to do.
-final class NodeInternode implements AutoCloseable {
+public final class NodeInternode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeInternode.class);
     private static final long WAIT_SECONDS = 10; // for the owner and the disk
 
@@ -500,7 +500,7 @@ final class NodeInternode implements AutoCloseable {
     }
 
     /// All nodes that gossip knows.
-    CompletionStage<List<GossipNode>> nodes() {
+    public CompletionStage<List<GossipNode>> nodes() {
         return active().thenCompose(GossipService::nodes);
     }
 
@@ -511,24 +511,24 @@ final class NodeInternode implements AutoCloseable {
     }
 
     /// What went between this node and each other one.
-    List<PeerStatistics> statistics() {
+    public List<PeerStatistics> statistics() {
         NettyTransport made = transport;
         return made == null ? List.of() : made.statistics();
     }
 
     /// Messages of each verb; empty as long as there were none.
-    List<VerbStatistics> verbs() {
+    public List<VerbStatistics> verbs() {
         Messenger messages = messenger;
         return messages == null ? List.of() : messages.statistics();
     }
 
     /// Whether the node that is registered at an address can be reached there, as far as is known.
-    boolean isUp(Endpoint endpoint) {
+    public boolean isUp(Endpoint endpoint) {
         return gossip != null && peers.isUp(endpoint);
     }
 
     /// Tells the others that this node goes down.
-    CompletionStage<Void> goodbye() {
+    public CompletionStage<Void> goodbye() {
         GossipService running = gossip;
         return running == null ? CompletableFuture.completedStage(null) : running.shutdown();
     }

@@ -1,7 +1,7 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.messaging.Sockets;
 import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.messaging.connection.Sockets;
 import io.helenus.engine.transport.EventLoops;
 import io.helenus.engine.transport.TransportOptions;
 import io.netty.util.concurrent.EventExecutor;

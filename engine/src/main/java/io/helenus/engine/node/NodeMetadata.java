@@ -19,8 +19,9 @@ import io.helenus.engine.metadatalog.MetadataRecord;
 import io.helenus.engine.metadatalog.NodeIdentity;
 import io.helenus.engine.metadatalog.RestoreDetector;
 import io.helenus.engine.metadatalog.SchemaStore;
-import io.helenus.engine.rebalance.ChangeSteps;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.topology.Membership;
+import io.helenus.engine.topology.TopologyChangeDriver;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Member;
@@ -50,7 +51,7 @@ import org.slf4j.LoggerFactory;
 /// The node's part in what its cluster agrees on: its metadata log with the threads that look after it,
 /// who the node is, and its way into the cluster. Any thread; what begins and what enters waits, and is for
 /// the thread that starts the node.
-final class NodeMetadata implements AutoCloseable {
+public final class NodeMetadata implements AutoCloseable {
     /// Where the metadata is, in the data directory.
     static final String DIRECTORY = "metadata";
 
@@ -73,8 +74,8 @@ final class NodeMetadata implements AutoCloseable {
     private final Timer timer;
     private final ThreadPoolExecutor applier;
     private final MetadataService service;
-    private final ChangeSteps steps;
-    private final NodeMembership membership;
+    private final TopologyChangeDriver steps;
+    private final Membership membership;
     private final ServingStop servingStop;
     private final RestoreGuard restoreGuard;
     private final AddressAnnouncer announcer;
@@ -121,9 +122,9 @@ final class NodeMetadata implements AutoCloseable {
                         new RestoreDetector(options.dataDirectory().resolve(DIRECTORY), files),
                         service);
         announcer = new AddressAnnouncer(service, this::joining, timer, servingStop::stop);
-        steps = new ChangeSteps(service, timer, nanoTime, options.cluster().timeouts());
+        steps = new TopologyChangeDriver(service, timer, nanoTime, options.cluster().timeouts());
         membership =
-                new NodeMembership(
+                new Membership(
                         service,
                         MembershipChange.join(
                                 identity.hostId(),
@@ -139,7 +140,7 @@ final class NodeMetadata implements AutoCloseable {
     }
 
     /// Runs something on the thread that applies what was agreed on, and waits for it.
-    void apply(Runnable change) {
+    public void apply(Runnable change) {
         try {
             applier.submit(change).get();
         } catch (ExecutionException e) {
@@ -320,11 +321,11 @@ final class NodeMetadata implements AutoCloseable {
 
     // ---- who the node is
 
-    MetadataService service() {
+    public MetadataService service() {
         return service;
     }
 
-    NodeIdentity identity() {
+    public NodeIdentity identity() {
         return identity;
     }
 
@@ -337,25 +338,25 @@ final class NodeMetadata implements AutoCloseable {
     }
 
     /// Tokens that this node owns, or will own.
-    List<Long> tokens() {
+    public List<Long> tokens() {
         ClusterState state = service.current();
         ClusterNode node = state == null ? null : state.node(identity.hostId());
         return node == null ? List.of() : node.tokens();
     }
 
     /// A store with the schema that the log led to.
-    SchemaStore newSchemaStore() {
+    public SchemaStore newSchemaStore() {
         ClusterState state = service.current();
         return new SchemaStore(state == null ? history.schema() : state.schema());
     }
 
-    List<MetadataHistory.Dropped> dropped(SchemaStore store) {
+    public List<MetadataHistory.Dropped> dropped(SchemaStore store) {
         return history.dropped(store.schema());
     }
 
     /// Whether there is another node, or may be. A new node that is its own only seed cannot be sure:
     /// it may have lost its data directory.
-    boolean hasOthers() {
+    public boolean hasOthers() {
         ClusterState state = service.current();
         ClusterOptions cluster = options.cluster();
         return !cluster.seedNames().isEmpty()
@@ -466,7 +467,7 @@ final class NodeMetadata implements AutoCloseable {
             if (!wanted.test(service.state())) {
                 long interval = options.cluster().gossip().intervalNanos();
                 timer.after(ADDRESS_CHANGE_INTERVALS * interval, () -> over.complete(null));
-                var _ = ChangeSteps.await(over);
+                var _ = TopologyChangeDriver.await(over);
             }
             return service.state();
         } finally {
@@ -485,7 +486,7 @@ final class NodeMetadata implements AutoCloseable {
     }
 
     /// For what moves rows.
-    ChangeSteps steps() {
+    TopologyChangeDriver steps() {
         return steps;
     }
 
@@ -494,7 +495,7 @@ final class NodeMetadata implements AutoCloseable {
     }
 
     /// Who comes and goes.
-    NodeMembership membership() {
+    public Membership membership() {
         return membership;
     }
 

@@ -3,9 +3,9 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.coordinator.ClusterEpochs;
-import io.helenus.engine.coordinator.ClusterReplicas;
-import io.helenus.engine.rebalance.AgreedReplicas;
+import io.helenus.engine.placement.ClusterEpochs;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.PlacementUpdater;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
@@ -21,7 +21,7 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     private static final long EPOCH_NANOS_MAX = TimeUnit.SECONDS.toNanos(5);
 
     private final ClusterReplicas replicas;
-    private final AgreedReplicas agreed;
+    private final PlacementUpdater agreed;
     private final ClusterMetadata cluster;
     private final RequestThreads threads;
 
@@ -33,7 +33,7 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
                         cluster.hostId(),
                         new Location(options.datacenter(), options.rack()),
                         metadata::dataRefusal);
-        agreed = new AgreedReplicas(replicas);
+        agreed = new PlacementUpdater(replicas);
     }
 
     static NodeReplicas follow(NodeMetadata agreed, NodeOptions options, RequestThreads threads) {

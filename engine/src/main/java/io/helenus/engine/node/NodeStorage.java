@@ -6,14 +6,15 @@ import io.helenus.commitlog.LogAgent;
 import io.helenus.commitlog.LogAgentRunner;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
-import io.helenus.engine.coordinator.ClusterEpochs;
-import io.helenus.engine.coordinator.ClusterReplicas;
+import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.CoordinatorEnvironment;
-import io.helenus.engine.coordinator.MissedWrites;
-import io.helenus.engine.coordinator.ServedTable;
-import io.helenus.engine.coordinator.clock.ClockGuard;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.node.log.ReplayLog;
+import io.helenus.engine.placement.ClusterEpochs;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replica.HintSink;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageEnvironment;
 import io.helenus.engine.storage.StorageListener;
@@ -131,9 +132,9 @@ final class NodeStorage {
             ClockGuard clock,
             Timer timer,
             ClusterReplicas replicas,
-            Function<UUID, @Nullable ServedTable> tables,
+            Function<UUID, @Nullable ReplicatedTable> tables,
             ClusterEpochs epochs,
-            MissedWrites missed) {
+            HintSink missed) {
         return new Coordinator(
                 engine,
                 new CoordinatorEnvironment(

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes and ends a node's threads. All are daemons: a node ends by being closed, not by its threads.
-final class NodeThreads implements AutoCloseable {
+public final class NodeThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeThreads.class);
     private static final int STORAGE_THREADS = 2;
     private static final int QUEUED_WRITE_THREADS = 4;
@@ -58,7 +58,7 @@ final class NodeThreads implements AutoCloseable {
         return pool;
     }
 
-    static ThreadFactory factory(String name) {
+    public static ThreadFactory factory(String name) {
         AtomicInteger number = new AtomicInteger();
         return work -> {
             Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
@@ -103,7 +103,7 @@ final class NodeThreads implements AutoCloseable {
     }
 
     /// Waits so long for what still runs; an interruption ends the waiting and is kept.
-    static void awaitEnd(ExecutorService executor, long seconds) {
+    public static void awaitEnd(ExecutorService executor, long seconds) {
         try {
             boolean _ = executor.awaitTermination(seconds, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
@@ -111,7 +111,7 @@ final class NodeThreads implements AutoCloseable {
         }
     }
 
-    ThreadPoolExecutor readers() {
+    public ThreadPoolExecutor readers() {
         return readers;
     }
 
@@ -125,7 +125,7 @@ final class NodeThreads implements AutoCloseable {
         return requests;
     }
 
-    ThreadPoolExecutor storage() {
+    public ThreadPoolExecutor storage() {
         return storage;
     }
 

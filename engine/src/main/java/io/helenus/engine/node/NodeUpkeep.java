@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.clock.ClockWatch;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.storage.StorageEngine;

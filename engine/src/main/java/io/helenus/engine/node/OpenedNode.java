@@ -2,11 +2,15 @@ package io.helenus.engine.node;
 
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.metadatalog.MetadataFiles;
+import io.helenus.engine.node.log.StorageLog;
 import io.helenus.engine.query.FunctionDefinitions;
 import io.helenus.engine.query.plan.ViewWhere;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.schemaservice.SchemaService;
+import io.helenus.engine.schemaservice.StoredTables;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.topology.TableOwnership;
 import io.helenus.engine.transport.EventSink;
 import io.helenus.engine.udf.FunctionRuntime;
 import java.io.IOException;
@@ -31,7 +35,7 @@ record OpenedNode(
         NodeTimestamps timestamps,
         SavedStatements prepared,
         FunctionRuntime functions,
-        NodeSchema definitions,
+        SchemaService definitions,
         TimeUuids timeUuids) {
     private static final String FIRST_STATEMENT =
             "SELECT release_version FROM system.local WHERE key = 'local'";
@@ -69,7 +73,7 @@ record OpenedNode(
         StorageEngine engine = stored.engine();
         guard.guard(engine);
         TimeUuids timeUuids = new TimeUuids(wallMicros, random);
-        NodeOwnership ownership = new NodeOwnership();
+        TableOwnership ownership = new TableOwnership();
         NodeCompaction compacting =
                 new NodeCompaction(
                         options.operations().compaction(),
@@ -84,7 +88,11 @@ record OpenedNode(
                 parts.add(
                         "metadata log",
                         NodeMetadata.open(
-                                options, files.metadata(), NodeSchema.views(), nanoTime, random));
+                                options,
+                                files.metadata(),
+                                SchemaService.views(),
+                                nanoTime,
+                                random));
         ownership.follow(agreed.service(), compacting.compactions());
         new DirectoryParts(options, files).requireKnown(agreed);
         MetadataFiles metadataFiles = files.metadata().in(metadataDirectory(options));
@@ -95,8 +103,8 @@ record OpenedNode(
                         "prepared statements",
                         SavedStatements.open(metadataFiles, random, options.preparedMax()));
         FunctionRuntime functions = new FunctionRuntime(options.operations().functions(), nanoTime);
-        NodeSchema definitions =
-                NodeSchema.open(
+        SchemaService definitions =
+                SchemaService.open(
                         agreed,
                         new StoredTables(engine, compacting, options.operations()),
                         wallMicros,

@@ -5,7 +5,7 @@ import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.identity.SeedResolver;
 import io.helenus.engine.cluster.identity.SeedResolver.Seeds;
 import io.helenus.engine.messaging.Timer;
-import io.helenus.engine.rebalance.ChangeSteps;
+import io.helenus.engine.topology.TopologyChangeDriver;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.gossip.exchange.GossipSettings;
@@ -221,7 +221,7 @@ final class SeedDiscovery {
     private void pause(int intervals) throws IOException {
         CompletableFuture<Void> over = new CompletableFuture<>();
         environment.timer().after(intervals * settings.intervalNanos(), () -> over.complete(null));
-        var _ = ChangeSteps.await(over);
+        var _ = TopologyChangeDriver.await(over);
     }
 
     private static <T> T await(CompletionStage<T> stage) throws IOException {

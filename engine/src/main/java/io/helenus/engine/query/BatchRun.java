@@ -2,22 +2,22 @@ package io.helenus.engine.query;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.MutationBatch;
-import io.helenus.engine.coordinator.PartitionQueues.Turn;
-import io.helenus.engine.coordinator.RowAccess;
-import io.helenus.engine.coordinator.ServedTable;
-import io.helenus.engine.coordinator.ViewWriteLimit;
-import io.helenus.engine.coordinator.WriteEnd;
-import io.helenus.engine.coordinator.WriteType;
+import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.metrics.Counts;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.Writing.Part;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.select.Applied;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.replica.PartitionLocks.Turn;
+import io.helenus.engine.view.update.ViewWriteLimit;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
@@ -193,7 +193,7 @@ final class BatchRun {
         if (mutations.count() > 0) {
             IntConsumer counter = counter(end());
             worker.collector.tellSampler(meter);
-            WriteEnd waiting =
+            WriteCompletion waiting =
                     new BatchWaiting(batch.later(), request, type, turn, answer, counter);
             if (!write(mutations, waiting)) {
                 return Outcome.LATER;
@@ -205,7 +205,7 @@ final class BatchRun {
     }
 
     /// @return whether it is done
-    private boolean write(MutationBatch mutations, WriteEnd end) {
+    private boolean write(MutationBatch mutations, WriteCompletion end) {
         if (isConditional) {
             return coordinator.writeDecided(mutations, end);
         }
@@ -223,7 +223,7 @@ final class BatchRun {
         if (!isConditional) {
             return end::count;
         }
-        ServedTable table = batch.parts().getFirst().write().table();
+        ReplicatedTable table = batch.parts().getFirst().write().table();
         long begun = begunMicros;
         RequestMeter counts = meter; // a waiting write holds on to nothing else of this
         return slot -> {

@@ -1,11 +1,11 @@
 package io.helenus.engine.query;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.PositionRange;
-import io.helenus.engine.coordinator.ReadCommand;
-import io.helenus.engine.coordinator.RowAccess;
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.read.PositionRange;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.ColumnCondition;
 import io.helenus.engine.query.plan.IfClause;
 import io.helenus.engine.query.plan.ModificationPlan;
@@ -53,7 +53,7 @@ final class Decision {
     }
 
     private final Worker worker;
-    private final ServedTable served;
+    private final ReplicatedTable served;
     private final TableSchema table;
     private final ConsistencyLevel serial;
     private final boolean isBatch;

@@ -1,7 +1,7 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.MutationBatch;
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.MutationTarget;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
@@ -25,9 +25,9 @@ final class MutationCollector implements MutationTarget {
         final ByteWriter bytes = new ByteWriter(512);
         final MutationWriter writer = new MutationWriter(bytes);
         final ByteWriter key = new ByteWriter(64);
-        ServedTable table;
+        ReplicatedTable table;
 
-        Part(ServedTable table) {
+        Part(ReplicatedTable table) {
             this.table = table;
         }
     }
@@ -38,7 +38,7 @@ final class MutationCollector implements MutationTarget {
     private int count;
     private long heldBytes;
     private long schemaEpoch;
-    private @Nullable ServedTable into;
+    private @Nullable ReplicatedTable into;
 
     void start(long epoch) {
         schemaEpoch = epoch;
@@ -48,7 +48,7 @@ final class MutationCollector implements MutationTarget {
     }
 
     /// The following writes are of this table.
-    MutationCollector into(ServedTable table) {
+    MutationCollector into(ReplicatedTable table) {
         into = table;
         return this;
     }
@@ -56,7 +56,7 @@ final class MutationCollector implements MutationTarget {
     @Override
     public MutationWriter partition(
             TableSchema table, long token, byte[] key, int offset, int length) {
-        ServedTable current = into;
+        ReplicatedTable current = into;
         if (current == null) {
             throw new IllegalStateException("No table was given");
         }
@@ -141,8 +141,8 @@ final class MutationCollector implements MutationTarget {
     }
 
     /// The table of each mutation.
-    ServedTable[] tables() {
-        ServedTable[] tables = new ServedTable[count];
+    ReplicatedTable[] tables() {
+        ReplicatedTable[] tables = new ReplicatedTable[count];
         for (int i = 0; i < count; i++) {
             tables[i] = parts.get(i).table;
         }

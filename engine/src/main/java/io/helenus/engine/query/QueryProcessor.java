@@ -3,11 +3,10 @@ package io.helenus.engine.query;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
-import io.helenus.engine.coordinator.AskedRows;
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.ReadCommand;
-import io.helenus.engine.coordinator.RowAccess;
-import io.helenus.engine.coordinator.answer.ReplicaFormatException;
+import io.helenus.engine.coordinator.read.AsyncRead;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.metrics.Counts;
@@ -18,7 +17,8 @@ import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.select.SpareBuffers;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.describe.DescribeAnswer;
@@ -378,7 +378,7 @@ public final class QueryProcessor implements RequestHandler {
             boolean ioAllowed) {
         read.table().replicas().requireRead(request.consistency);
         SelectPlan plan = read.plan();
-        AskedRows asked = request.asked;
+        AsyncRead asked = request.asked;
         long begun = asked == null ? wallMicros.getAsLong() : request.begunMicros;
         if (!ioAllowed
                 && (!plan.mayRunOnLoop()

@@ -1,7 +1,7 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.AskedRows;
 import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.udf.RequestCalls;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class Request {
     public long begunMicros;
 
     /// What others were asked for when it was tried first; null if they were not, or to ask them anew.
-    public @Nullable AskedRows asked;
+    public @Nullable AsyncRead asked;
 
     /// The client wants to know what is done for it.
     public boolean tracing;

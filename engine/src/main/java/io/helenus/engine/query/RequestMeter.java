@@ -1,12 +1,12 @@
 package io.helenus.engine.query;
 
 import io.helenus.cql.CqlHighlighter;
-import io.helenus.engine.coordinator.ServedTable;
 import io.helenus.engine.metrics.Counts;
 import io.helenus.engine.metrics.Measure;
 import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.metrics.SlowQueries;
 import io.helenus.engine.metrics.TopPartitions;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -105,7 +105,7 @@ final class RequestMeter {
     /// A write to one partition has ended.
     void write(
             int slot,
-            ServedTable table,
+            ReplicatedTable table,
             Statement.Bound bound,
             ClientState client,
             long begunMicros) {
@@ -120,20 +120,23 @@ final class RequestMeter {
     ///
     /// @param tables of each partition that it writes to
     BatchEnd batch(
-            ServedTable[] tables, List<Writing.Part> parts, ClientState client, long begunMicros) {
+            ReplicatedTable[] tables,
+            List<Writing.Part> parts,
+            ClientState client,
+            long begunMicros) {
         return new BatchEnd(tables, parts.getFirst().bound(), parts.size(), client, begunMicros);
     }
 
     /// A batch that is being written.
     final class BatchEnd {
-        private final ServedTable[] tables;
+        private final ReplicatedTable[] tables;
         private final Statement.Bound first;
         private final int statements;
         private final ClientState client;
         private final long begunMicros;
 
         private BatchEnd(
-                ServedTable[] tables,
+                ReplicatedTable[] tables,
                 Statement.Bound first,
                 int statements,
                 ClientState client,
@@ -147,7 +150,7 @@ final class RequestMeter {
 
         void count(int slot) {
             long micros = wallMicros.getAsLong() - begunMicros;
-            for (ServedTable table : tables) {
+            for (ReplicatedTable table : tables) {
                 RequestMeter.count(slot, table, micros);
             }
             if (slow.isSlow(micros)) {
@@ -164,11 +167,11 @@ final class RequestMeter {
     /// A conditional write has ended, applied or not.
     ///
     /// @param begunMicros when it came
-    void conditional(int slot, ServedTable table, long begunMicros) {
+    void conditional(int slot, ReplicatedTable table, long begunMicros) {
         table.counts(slot).add(Measure.CONDITIONAL_WRITE, wallMicros.getAsLong() - begunMicros);
     }
 
-    private static void count(int slot, ServedTable table, long micros) {
+    private static void count(int slot, ReplicatedTable table, long micros) {
         Counts counts = table.counts(slot);
         counts.add(Measure.LOCAL_WRITE, micros);
         if (slot == Counts.SHARED_SLOT) {
@@ -177,7 +180,7 @@ final class RequestMeter {
     }
 
     /// Tells whoever samples partitions of a write.
-    void sample(ServedTable table, ByteWriter partitionKey, int bytes) {
+    void sample(ReplicatedTable table, ByteWriter partitionKey, int bytes) {
         TopPartitions.Sample sample = top.running();
         if (sample != null) {
             sample.write(table.id(), partitionKey.array(), 0, partitionKey.length(), bytes);

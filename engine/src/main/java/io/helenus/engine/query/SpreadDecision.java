@@ -1,9 +1,9 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.ConditionalWrite;
-import io.helenus.engine.coordinator.MutationBatch;
-import io.helenus.engine.coordinator.PartitionQueues.Turn;
-import io.helenus.engine.coordinator.PaxosRequest;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.paxos.ConditionalWrite;
+import io.helenus.engine.paxos.PaxosRequest;
+import io.helenus.engine.replica.PartitionLocks.Turn;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.ByteWriter;

@@ -2,7 +2,7 @@ package io.helenus.engine.query;
 
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.Applied;
@@ -23,7 +23,7 @@ sealed interface Statement {
     }
 
     /// SELECT from stored rows.
-    record Read(SelectPlan plan, ServedTable table) implements Statement {
+    record Read(SelectPlan plan, ReplicatedTable table) implements Statement {
         @Override
         public ResultMetadata resultMetadata() {
             return plan.metadata();
@@ -41,7 +41,7 @@ sealed interface Statement {
     /// INSERT, UPDATE or DELETE.
     ///
     /// @param applied what clients are told of a conditional one that was applied; null of all others
-    record Write(ModificationPlan plan, ServedTable table, @Nullable Applied applied)
+    record Write(ModificationPlan plan, ReplicatedTable table, @Nullable Applied applied)
             implements Statement {}
 
     /// A batch written out as one statement.
@@ -53,7 +53,7 @@ sealed interface Statement {
     }
 
     /// TRUNCATE
-    record Truncate(TableSchema schema, ServedTable table) implements Statement {}
+    record Truncate(TableSchema schema, ReplicatedTable table) implements Statement {}
 
     /// DDL, planned anew each time.
     ///

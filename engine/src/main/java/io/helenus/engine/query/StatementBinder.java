@@ -14,9 +14,9 @@ import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Truncate;
 import io.helenus.cql.ast.Use;
 import io.helenus.cql.ast.Using;
-import io.helenus.engine.coordinator.ServedTable;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.UserFunctions;
 import io.helenus.engine.query.plan.ModificationAnalyzer;
@@ -169,7 +169,7 @@ final class StatementBinder {
         return new Statement.Write(plan, served(table), applied);
     }
 
-    private ServedTable served(TableSchema table) {
+    private ReplicatedTable served(TableSchema table) {
         return tables.stored(Objects.requireNonNull(schema.keyspace(table.keyspace())), table);
     }
 

@@ -1,10 +1,10 @@
 package io.helenus.engine.query;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.PositionRange;
-import io.helenus.engine.coordinator.ReadCommand;
-import io.helenus.engine.coordinator.RowAccess;
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.read.PositionRange;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.StoredValues;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.sstable.model.ByteWriter;
@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 /// Values as they are stored now. For one statement; on a thread that may wait for a disk.
 final class StoredValueReader implements StoredValues {
     private final Worker worker;
-    private final ServedTable table;
+    private final ReplicatedTable table;
     private final ReadCommand command = new ReadCommand();
     private final ConsistencyLevel level;
     private final long nowSeconds;
 
     /// @param level of the write; at ANY one replica is asked
-    StoredValueReader(Worker worker, ServedTable table, ConsistencyLevel level, long nowSeconds) {
+    StoredValueReader(
+            Worker worker, ReplicatedTable table, ConsistencyLevel level, long nowSeconds) {
         this.level = level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level;
         this.worker = worker;
         this.table = table;

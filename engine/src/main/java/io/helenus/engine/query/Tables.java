@@ -1,6 +1,6 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.VirtualTable;
@@ -14,7 +14,7 @@ public interface Tables {
     @Nullable VirtualTable virtual(UUID tableId);
 
     /// The stored rows of a table of the current schema that is not virtual.
-    ServedTable stored(KeyspaceSchema keyspace, TableSchema table);
+    ReplicatedTable stored(KeyspaceSchema keyspace, TableSchema table);
 
     /// What makes user-defined functions executable.
     default FunctionRuntime functions() {

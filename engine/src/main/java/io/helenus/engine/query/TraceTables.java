@@ -6,7 +6,7 @@ import io.helenus.engine.query.RequestHandler.BatchEntry;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.tracing.Trace;
 import io.helenus.engine.tracing.TraceEvent;
 import io.helenus.engine.types.TimeUuid;

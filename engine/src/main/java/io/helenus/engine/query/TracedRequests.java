@@ -2,7 +2,7 @@ package io.helenus.engine.query;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ColumnSpec;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.tracing.Trace;
 import io.helenus.engine.tracing.TraceSampling;
 import io.helenus.engine.types.InvalidValueException;

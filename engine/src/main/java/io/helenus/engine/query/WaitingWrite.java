@@ -1,15 +1,15 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.PartitionQueues.Turn;
-import io.helenus.engine.coordinator.WriteEnd;
-import io.helenus.engine.coordinator.WriteType;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.Completion;
+import io.helenus.engine.replica.PartitionLocks.Turn;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Tells the client when a write that could not be finished at once is done.
-abstract class WaitingWrite extends WriteEnd {
+abstract class WaitingWrite extends WriteCompletion {
     private final Completion later;
     private final List<String> warnings;
     private final @Nullable Turn turn;

@@ -1,6 +1,6 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.Reads;
+import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.plan.WriteTimes;
@@ -8,7 +8,7 @@ import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.select.SpareBuffers;
 import io.helenus.engine.query.term.ColumnSpec;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetSocketAddress;
@@ -31,11 +31,11 @@ final class Worker implements AutoCloseable {
     private final BoundValues reordered = new BoundValues();
 
     /// Of stored rows.
-    final Reads reads;
+    final ReadExecutor reads;
 
     Worker(
             TimeUuids timeUuids,
-            Reads reads,
+            ReadExecutor reads,
             ReadLimits limits,
             BatchLimits batchLimits,
             InetSocketAddress self,

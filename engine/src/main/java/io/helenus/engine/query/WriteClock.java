@@ -1,6 +1,6 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.clock.IssuedTimes;
+import io.helenus.engine.clock.IssuedTimes;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 

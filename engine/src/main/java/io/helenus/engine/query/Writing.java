@@ -1,21 +1,21 @@
 package io.helenus.engine.query;
 
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.KeyspaceReplicas;
-import io.helenus.engine.coordinator.PartitionQueues.Turn;
-import io.helenus.engine.coordinator.ServedTable;
-import io.helenus.engine.coordinator.ViewWriteLimit;
-import io.helenus.engine.coordinator.WriteEnd;
-import io.helenus.engine.coordinator.WriteType;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.metrics.Counts;
+import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.result.ResultKind;
+import io.helenus.engine.replica.PartitionLocks.Turn;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.tracing.Trace;
+import io.helenus.engine.view.update.ViewWriteLimit;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -73,7 +73,7 @@ final class Writing {
             ByteWriter body,
             Completion later) {
         ModificationPlan plan = write.plan();
-        ServedTable table = write.table();
+        ReplicatedTable table = write.table();
         requireReplicas(write, request);
         long timestamp =
                 request.defaultTimestamp != Request.NO_TIMESTAMP
@@ -100,7 +100,7 @@ final class Writing {
         }
         boolean counts = plan.table().isCounter();
         WriteType type = counts ? WriteType.COUNTER : WriteType.SIMPLE;
-        WriteEnd end = new OneWaiting(later, request, type, bound, table, begun);
+        WriteCompletion end = new OneWaiting(later, request, type, bound, table, begun);
         boolean isDone =
                 counts
                         ? coordinator.add(worker.reads, table, worker.mutationBytes, end)
@@ -125,7 +125,7 @@ final class Writing {
 
     private final class OneWaiting extends WaitingWrite {
         private final Statement.Bound bound;
-        private final ServedTable table;
+        private final ReplicatedTable table;
         private final ClientState client;
         private final long begunMicros;
 
@@ -134,7 +134,7 @@ final class Writing {
                 Request request,
                 WriteType type,
                 Statement.Bound bound,
-                ServedTable table,
+                ReplicatedTable table,
                 long begunMicros) {
             super(later, request, type, null);
             this.bound = bound;

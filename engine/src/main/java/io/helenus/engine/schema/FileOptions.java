@@ -1,5 +1,6 @@
 package io.helenus.engine.schema;
 
+import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.sstable.file.Compression;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.ZstdLibrary;

@@ -1,6 +1,13 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.options.CachingParams;
+import io.helenus.engine.schema.options.CompactionParams;
+import io.helenus.engine.schema.options.CompressionParams;
+import io.helenus.engine.schema.options.DateTieredCompaction;
+import io.helenus.engine.schema.options.Properties;
+import io.helenus.engine.schema.options.ReadRepair;
+import io.helenus.engine.schema.options.SpeculativeRetry;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;

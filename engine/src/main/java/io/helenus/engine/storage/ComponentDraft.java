@@ -39,7 +39,7 @@ public final class ComponentDraft implements AutoCloseable {
     }
 
     /// For who writes a file of blocks: forcing and closing it is left to [#finish].
-    BlockFile asFile() {
+    public BlockFile asFile() {
         return new Content();
     }
 

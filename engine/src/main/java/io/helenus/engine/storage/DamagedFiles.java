@@ -1,6 +1,7 @@
 package io.helenus.engine.storage;
 
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.index.IndexParts;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.sstable.file.CorruptSSTableException;

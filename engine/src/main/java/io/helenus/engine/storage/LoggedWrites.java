@@ -5,6 +5,7 @@ import io.helenus.commitlog.CommitLogBusyException;
 import io.helenus.commitlog.CommitLogException;
 import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.commitlog.RecordParts;
+import io.helenus.engine.storage.flush.FlushScheduler;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
@@ -69,7 +70,7 @@ final class LoggedWrites {
         Memtable memtable = table.enterWrite();
         if (table.followers() != null) {
             memtable.group().leave();
-            throw new UnfollowedWriteException(table);
+            throw new MissingViewUpdatesException(table);
         }
         if (isDurable) {
             CommitLog appendTo = requireLog(memtable);
@@ -156,7 +157,7 @@ final class LoggedWrites {
                 throw e;
             }
             if (forced) {
-                appendTo.whenDurable(position, new ForcedWrite(batch.copy(), later));
+                appendTo.whenDurable(position, new SyncedWrite(batch.copy(), later));
                 return WriteOutcome.LATER;
             }
         }

@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.memtable.MemtableRow;
+import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTablePoint;
@@ -77,12 +78,12 @@ public final class ReadContext implements AutoCloseable {
         return memtableRows.get(memtable);
     }
 
-    ReadBuffer buffer() {
+    public ReadBuffer buffer() {
         return buffer;
     }
 
     /// Counts every so many-th look into a file as that many, to leave shared memory alone.
-    void noteLook(SSTable sstable) {
+    public void noteLook(SSTable sstable) {
         if (++looks % LOOKS_PER_SAMPLE == 0) {
             sstable.noteReads(LOOKS_PER_SAMPLE);
         }
@@ -98,7 +99,7 @@ public final class ReadContext implements AutoCloseable {
         return pinning;
     }
 
-    MemtableCursor takeMemtableCursor() {
+    public MemtableCursor takeMemtableCursor() {
         if (!freeMemtableCursors.isEmpty()) {
             return freeMemtableCursors.removeLast();
         }
@@ -108,7 +109,7 @@ public final class ReadContext implements AutoCloseable {
     }
 
     /// @param closed one that [#takeMemtableCursor] gave
-    void giveBack(MemtableCursor closed) {
+    public void giveBack(MemtableCursor closed) {
         freeMemtableCursors.add(closed);
     }
 

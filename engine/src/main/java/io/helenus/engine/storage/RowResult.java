@@ -137,7 +137,8 @@ public final class RowResult {
     }
 
     /// Takes out what the rules let go.
-    void purge(RowPurger purger, PurgeRules rules, byte[] key, int keyOffset, int keyLength) {
+    public void purge(
+            RowPurger purger, PurgeRules rules, byte[] key, int keyOffset, int keyLength) {
         if (length == 0) {
             return;
         }

@@ -1,6 +1,7 @@
 package io.helenus.engine.storage;
 
 import io.helenus.engine.index.VectorIndex;
+import io.helenus.engine.storage.index.LoadedVectors;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.sstable.file.SSTableReader;
@@ -92,7 +93,7 @@ public final class SSTable {
         return file;
     }
 
-    void setFile(ManifestFile changed) {
+    public void setFile(ManifestFile changed) {
         file = changed;
     }
 
@@ -150,7 +151,7 @@ public final class SSTable {
                                 start, startOffset, startLength, end, endOffset, endLength);
     }
 
-    boolean spans(byte[] key, int offset, int length) {
+    public boolean spans(byte[] key, int offset, int length) {
         byte[] first = file.firstKey();
         byte[] last = file.lastKey();
         return RowKeys.compare(key, offset, length, first, 0, first.length) >= 0
@@ -165,7 +166,7 @@ public final class SSTable {
         return touchesPartition(known.firstKey(), known.lastKey(), key, offset, prefixLength);
     }
 
-    static boolean touchesPartition(
+    public static boolean touchesPartition(
             byte[] first, byte[] last, byte[] key, int offset, int prefixLength) {
         return RowKeys.compare(key, offset, prefixLength, last, 0, last.length) <= 0
                 && (RowKeys.compare(key, offset, prefixLength, first, 0, first.length) >= 0
@@ -180,7 +181,7 @@ public final class SSTable {
     /// Takes a part of an index over, in the place of the one that it has.
     ///
     /// @param part null if it shall have none
-    void setIndex(int id, @Nullable SSTableReader part) {
+    public void setIndex(int id, @Nullable SSTableReader part) {
         Map<Integer, SSTableReader> changed = new HashMap<>(indexes);
         SSTableReader old = part == null ? changed.remove(id) : changed.put(id, part);
         indexes = Map.copyOf(changed);
@@ -191,7 +192,7 @@ public final class SSTable {
     }
 
     /// The vectors in a part of an index.
-    LoadedVectors vectors(int id, SSTableReader part, VectorIndex index) {
+    public LoadedVectors vectors(int id, SSTableReader part, VectorIndex index) {
         synchronized (vectors) {
             LoadedVectors known = vectors.get(id);
             if (known == null || known.part() != part) {
@@ -206,7 +207,7 @@ public final class SSTable {
     }
 
     /// The next search loads them anew.
-    void forgetVectors(int id) {
+    public void forgetVectors(int id) {
         synchronized (vectors) {
             LoadedVectors known = vectors.remove(id);
             if (known != null) {
@@ -220,12 +221,12 @@ public final class SSTable {
     }
 
     /// Has the file deleted once no View holds it.
-    void remove() {
+    public void remove() {
         removed = true;
     }
 
     /// Whether it has left its table.
-    boolean isRemoved() {
+    public boolean isRemoved() {
         return removed;
     }
 

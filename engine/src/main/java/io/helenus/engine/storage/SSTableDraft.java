@@ -16,7 +16,7 @@ import java.util.List;
 /// An SSTable that is being written under a temporary name. One thread. Closed without
 /// [#finish], it leaves nothing behind.
 public final class SSTableDraft implements AutoCloseable {
-    static final String TEMPORARY_ENDING = ".tmp";
+    public static final String TEMPORARY_ENDING = ".tmp";
 
     private final TableStore table;
     private final StorageFiles files;

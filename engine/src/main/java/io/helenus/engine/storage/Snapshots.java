@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.snapshot.SnapshotFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,7 +93,7 @@ public final class Snapshots {
     }
 
     /// Says that there is one more, which may expire.
-    void noteNew() {
+    public void noteNew() {
         hasNew = true;
     }
 

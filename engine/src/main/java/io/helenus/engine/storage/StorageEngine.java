@@ -8,11 +8,15 @@ import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
 import io.helenus.commitlog.TableId;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.flush.FlushScheduler;
+import io.helenus.engine.storage.flush.MemtableMemory;
+import io.helenus.engine.storage.index.VectorMemory;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.memtable.ChunkPool;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
@@ -328,7 +332,7 @@ public final class StorageEngine implements AutoCloseable {
     ///
     /// @param later told if this returns `LATER`
     /// @throws CommitLogException if the log has failed or is full: nothing was written
-    /// @throws UnfollowedWriteException if others follow the table: nothing was written
+    /// @throws MissingViewUpdatesException if others follow the table: nothing was written
     public WriteOutcome write(TableStore table, ByteWriter mutation, WriteCallback later) {
         return write(table, mutation.array(), 0, mutation.length(), later);
     }
@@ -452,7 +456,7 @@ public final class StorageEngine implements AutoCloseable {
     }
 
     /// Lets go of what the log has of a table that was dropped while a write was on its way.
-    void releaseDropped(UUID id) {
+    public void releaseDropped(UUID id) {
         CommitLog opened = log;
         if (opened != null && started && !refused.contains(id)) {
             opened.markClean(
@@ -466,14 +470,14 @@ public final class StorageEngine implements AutoCloseable {
         filesListener = told;
     }
 
-    void filesChanged(TableStore table) {
+    public void filesChanged(TableStore table) {
         filesListener.accept(table);
     }
 
     // ---- For the tables
 
     /// A position that no later append will get, and that everything applied so far has reached.
-    long logPosition() {
+    public long logPosition() {
         CommitLog opened = log;
         if (opened == null) {
             return LogPosition.ZERO;
@@ -482,18 +486,18 @@ public final class StorageEngine implements AutoCloseable {
     }
 
     /// False while the log is replayed; that thread looks after memory itself.
-    boolean isStarted() {
+    public boolean isStarted() {
         return started;
     }
 
-    void markClean(TableStore table, long upTo) {
+    public void markClean(TableStore table, long upTo) {
         CommitLog opened = log;
         if (opened != null) {
             opened.markClean(table.idHigh(), table.idLow(), upTo);
         }
     }
 
-    StorageFiles files() {
+    public StorageFiles files() {
         return environment.files();
     }
 
@@ -505,11 +509,11 @@ public final class StorageEngine implements AutoCloseable {
         return blockCache;
     }
 
-    VectorMemory vectorMemory() {
+    public VectorMemory vectorMemory() {
         return vectorMemory;
     }
 
-    MemtableReaders readers() {
+    public MemtableReaders readers() {
         return readers;
     }
 
@@ -521,7 +525,7 @@ public final class StorageEngine implements AutoCloseable {
         return memory;
     }
 
-    FlushScheduler flushes() {
+    public FlushScheduler flushes() {
         return flushes;
     }
 
@@ -549,7 +553,7 @@ public final class StorageEngine implements AutoCloseable {
     }
 
     /// Until all is replayed, those who apply it also flush.
-    Executor executor() {
+    public Executor executor() {
         return started ? environment.executor() : replayWorkers;
     }
 
@@ -557,7 +561,7 @@ public final class StorageEngine implements AutoCloseable {
         return environment.random();
     }
 
-    StorageListener listener() {
+    public StorageListener listener() {
         return environment.listener();
     }
 
@@ -567,15 +571,15 @@ public final class StorageEngine implements AutoCloseable {
         }
     }
 
-    long nanoTime() {
+    public long nanoTime() {
         return environment.nanoClock().getAsLong();
     }
 
-    Instant now() {
+    public Instant now() {
         return Instant.ofEpochMilli(wallMicros() / 1_000);
     }
 
-    long wallMicros() {
+    public long wallMicros() {
         return environment.wallMicros().getAsLong();
     }
 

@@ -4,7 +4,7 @@ package io.helenus.engine.storage;
 public final class StorageFullException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    StorageFullException(Exception flushFailure) {
+    public StorageFullException(Exception flushFailure) {
         super(
                 "Memtables are full, and flushing them fails: " + flushFailure.getMessage(),
                 flushFailure);

@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
+import io.helenus.engine.storage.snapshot.SnapshotFiles;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;

@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestFile;
+import io.helenus.engine.storage.snapshot.SnapshotFiles;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -18,9 +19,9 @@ import java.util.regex.Pattern;
 /// What lies in a table's directory and is not the table's: tells it apart by its name, puts it aside,
 /// and removes what is left of a table that was dropped. Holds nothing but where that is; one thread at
 /// a time, does I/O.
-final class TableRemains {
+public final class TableRemains {
     static final String LOST_AND_FOUND = "lost+found";
-    static final String BACKUPS = "backups";
+    public static final String BACKUPS = "backups";
 
     private static final Pattern SSTABLE = Pattern.compile("([1-9][0-9]{0,17})\\.sst");
     private static final Pattern PUT_ASIDE =

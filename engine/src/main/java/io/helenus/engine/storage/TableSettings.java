@@ -61,7 +61,7 @@ public record TableSettings(
 
     /// How flushed files are written. Reads find most of what they look for elsewhere, and these are few
     /// and small: so they have a good filter, also where the table is content with less.
-    SSTableOptions flushed() {
+    public SSTableOptions flushed() {
         double chance = sstable.filterFpChance();
         return chance > FLUSHED_FP_CHANCE && chance < 1
                 ? sstable.withFilterFpChance(FLUSHED_FP_CHANCE)

@@ -2,11 +2,17 @@ package io.helenus.engine.storage;
 
 import io.helenus.engine.metrics.TableMetrics;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.flush.CountedMemtable;
+import io.helenus.engine.storage.flush.ReplayableWrites;
+import io.helenus.engine.storage.flush.TableFlusher;
+import io.helenus.engine.storage.index.IndexParts;
+import io.helenus.engine.storage.index.TableIndexes;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.memtable.Memtable;
+import io.helenus.engine.storage.snapshot.SnapshotWriter;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.SSTableReader;
@@ -44,7 +50,7 @@ public final class TableStore {
     private final TableIndexes indexes;
     private final IndexParts parts;
     private final DamagedFiles damaged;
-    private final TableCopies copies;
+    private final SnapshotWriter copies;
     private final long idHigh;
     private final long idLow;
 
@@ -55,7 +61,7 @@ public final class TableStore {
     private volatile long truncatedNanos; // valid if the next is true
     private volatile boolean isTruncated;
     private volatile TableSettings settings;
-    private volatile @Nullable Followers followers;
+    private volatile @Nullable AttachedViews followers;
     private volatile boolean mayHaveUnlogged; // since it was opened
     private volatile View view; // changed under viewLock
     private volatile boolean closed;
@@ -84,7 +90,7 @@ public final class TableStore {
         parts = new IndexParts(this);
         indexes = new TableIndexes(this, parts);
         damaged = new DamagedFiles(this, files, parts, remains);
-        copies = new TableCopies(this, files);
+        copies = new SnapshotWriter(this, files);
         view = View.of(List.of(newMemtable()), List.of());
     }
 
@@ -167,7 +173,7 @@ public final class TableStore {
     }
 
     /// What has to be written along with it; null if nothing has.
-    public @Nullable Followers followers() {
+    public @Nullable AttachedViews followers() {
         return followers;
     }
 
@@ -175,7 +181,7 @@ public final class TableStore {
     /// [#flush] that begins now has ended.
     ///
     /// @param changed null if nothing follows it any more
-    public void followedBy(@Nullable Followers changed) {
+    public void followedBy(@Nullable AttachedViews changed) {
         followers = changed;
     }
 
@@ -196,11 +202,11 @@ public final class TableStore {
         return idLow;
     }
 
-    Manifest manifest() {
+    public Manifest manifest() {
         return manifest;
     }
 
-    TableFlusher flusher() {
+    public TableFlusher flusher() {
         return flusher;
     }
 
@@ -230,7 +236,7 @@ public final class TableStore {
         return context.open(this);
     }
 
-    View view() {
+    public View view() {
         return view;
     }
 
@@ -256,7 +262,7 @@ public final class TableStore {
     }
 
     /// Bytes of the memtable that is written to.
-    long activeBytes() {
+    public long activeBytes() {
         return view.active().bytes();
     }
 
@@ -294,7 +300,7 @@ public final class TableStore {
         return isTruncated && engine.nanoTime() - truncatedNanos <= nanos;
     }
 
-    void noteTruncation() {
+    public void noteTruncation() {
         truncatedNanos = engine.nanoTime();
         isTruncated = true;
     }
@@ -337,7 +343,7 @@ public final class TableStore {
         }
     }
 
-    CountedMemtable newMemtable() {
+    public CountedMemtable newMemtable() {
         return new CountedMemtable(
                 engine.readers(),
                 engine.chunks(),
@@ -347,16 +353,16 @@ public final class TableStore {
                 settings.indexes());
     }
 
-    Object fileLock() {
+    public Object fileLock() {
         return fileLock;
     }
 
-    Object viewLock() {
+    public Object viewLock() {
         return viewLock;
     }
 
     /// Under `viewLock`.
-    void setView(View changed) {
+    public void setView(View changed) {
         View old = view;
         view = changed;
         engine.pins().retire(old);
@@ -423,12 +429,12 @@ public final class TableStore {
         return awaited.get() > 0;
     }
 
-    ReplayableWrites replayable() {
+    public ReplayableWrites replayable() {
         return replayable;
     }
 
     /// For when all of the table that is in the log up to a position is in files.
-    void setReplayPosition(long position) throws IOException {
+    public void setReplayPosition(long position) throws IOException {
         synchronized (fileLock) {
             if (!closed) {
                 manifest.append(new ManifestEdit().replayPosition(position));
@@ -528,7 +534,7 @@ public final class TableStore {
     }
 
     /// Closes a file that no View holds.
-    static void closeUnused(SSTable sstable) {
+    public static void closeUnused(SSTable sstable) {
         sstable.retain();
         sstable.release();
     }
@@ -602,11 +608,11 @@ public final class TableStore {
         return copies.snapshot(tag, timeToLive);
     }
 
-    TableCopies copies() {
+    public SnapshotWriter copies() {
         return copies;
     }
 
-    void reportDamage(Path file, RuntimeException damage) {
+    public void reportDamage(Path file, RuntimeException damage) {
         engine.listener().onDamage(this, file, damage);
     }
 
@@ -627,7 +633,7 @@ public final class TableStore {
         deleteComponents(sstable, sstable.file().components());
     }
 
-    void deleteComponents(SSTable sstable, List<Component> some) throws IOException {
+    public void deleteComponents(SSTable sstable, List<Component> some) throws IOException {
         for (Component component : some) {
             files.delete(sstable.path(component));
         }

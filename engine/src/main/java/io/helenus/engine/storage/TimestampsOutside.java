@@ -1,6 +1,9 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.flush.CountedMemtable;
+import io.helenus.engine.storage.flush.ReplayableWrites;
 import io.helenus.engine.storage.memtable.MemtableCursor;
+import io.helenus.engine.storage.read.FileRuns;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTablePoint;

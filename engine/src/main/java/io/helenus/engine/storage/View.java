@@ -1,6 +1,8 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.flush.CountedMemtable;
 import io.helenus.engine.storage.memtable.Memtable;
+import io.helenus.engine.storage.read.FileRuns;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -9,16 +11,16 @@ import java.util.List;
 
 /// What a table consists of at one moment: memtables, newest first, and SSTables, newest data first.
 /// Immutable. Holds its parts from when it is made until [ViewPins] finds that nobody reads it.
-final class View {
+public final class View {
     private static final Comparator<SSTable> NEWEST_DATA_FIRST =
             Comparator.comparingLong((SSTable table) -> table.file().maxTimestamp())
                     .reversed()
                     .thenComparing(Comparator.comparingLong(SSTable::generation).reversed());
 
     /// The active one first.
-    final CountedMemtable[] memtables;
+    public final CountedMemtable[] memtables;
 
-    final SSTable[] sstables;
+    public final SSTable[] sstables;
 
     /// The same files by key.
     final FileRuns runs;
@@ -42,19 +44,19 @@ final class View {
                 memtables.toArray(CountedMemtable[]::new), sorted, FileRuns.of(List.of(sorted)));
     }
 
-    Memtable active() {
+    public Memtable active() {
         return memtables[0].memtable();
     }
 
     /// A new memtable before all others.
-    View withActive(CountedMemtable fresh) {
+    public View withActive(CountedMemtable fresh) {
         List<CountedMemtable> all = new ArrayList<>(memtables.length + 1);
         all.add(fresh);
         all.addAll(List.of(memtables));
         return new View(all.toArray(CountedMemtable[]::new), sstables, runs);
     }
 
-    View without(
+    public View without(
             Collection<CountedMemtable> goneMemtables,
             Collection<SSTable> goneSSTables,
             Collection<SSTable> added) {
@@ -66,7 +68,7 @@ final class View {
         return of(keptMemtables, keptSSTables);
     }
 
-    boolean holds(CountedMemtable memtable) {
+    public boolean holds(CountedMemtable memtable) {
         return List.of(memtables).contains(memtable);
     }
 

@@ -16,7 +16,7 @@ public final class WriteBatch {
     private int[] lengths = new int[4];
     private Memtable[] memtables = new Memtable[4];
     private int count;
-    private @Nullable Followers @Nullable [] asked; // by part; null if nobody was
+    private @Nullable AttachedViews @Nullable [] asked; // by part; null if nobody was
 
     public WriteBatch clear() {
         asked = null;
@@ -54,9 +54,11 @@ public final class WriteBatch {
     /// Says that it has what follows from its parts of a table.
     ///
     /// @param who said so
-    public void follows(TableStore table, Followers who) {
-        @Nullable Followers[] all =
-                asked == null ? new Followers[arrays.length] : Arrays.copyOf(asked, arrays.length);
+    public void follows(TableStore table, AttachedViews who) {
+        @Nullable AttachedViews[] all =
+                asked == null
+                        ? new AttachedViews[arrays.length]
+                        : Arrays.copyOf(asked, arrays.length);
         for (int i = 0; i < count; i++) {
             all[i] = tables[i] == table ? who : all[i];
         }
@@ -69,9 +71,9 @@ public final class WriteBatch {
     }
 
     private int unfollowed() {
-        @Nullable Followers[] all = asked;
+        @Nullable AttachedViews[] all = asked;
         for (int i = 0; i < count; i++) {
-            Followers who = all == null || i >= all.length ? null : all[i];
+            AttachedViews who = all == null || i >= all.length ? null : all[i];
             if (!Objects.equals(tables[i].followers(), who)) {
                 return i;
             }
@@ -83,7 +85,7 @@ public final class WriteBatch {
     void requireFollowed() {
         int lacking = unfollowed();
         if (lacking >= 0) {
-            throw new UnfollowedWriteException(tables[lacking]);
+            throw new MissingViewUpdatesException(tables[lacking]);
         }
     }
 

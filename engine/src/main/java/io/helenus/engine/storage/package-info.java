@@ -4,7 +4,7 @@
 /// The query layer and the coordinator call it, on event loops and reader threads; flushes and whatever
 /// else waits run on the executor that the wiring gives. Nothing here knows a CQL type.
 ///
-/// A read finds files by key: those that do not overlap form a run ([io.helenus.engine.storage.FileRuns]),
+/// A read finds files by key: those that do not overlap form a run ([io.helenus.engine.storage.read.FileRuns]),
 /// of which a key is in one file at most, and a scan has one open at a time.
 ///
 /// # A directory

@@ -2,7 +2,7 @@ package io.helenus.engine.streaming;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.rebalance.OwnRanges;
+import io.helenus.engine.placement.OwnedRanges;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaNames;
@@ -92,11 +92,11 @@ public record ReplicaMap(long epoch, List<Node> nodes) {
                         .toList());
     }
 
-    /// The ranges that one node may store, as [OwnRanges#of] orders them. They include its ranges in the map.
+    /// The ranges that one node may store, as [OwnedRanges#of] orders them. They include its ranges in the map.
     static List<TokenRange> ownedBy(ClusterState state, KeyspaceSchema keyspace, UUID hostId) {
         return isNodeLocal(keyspace)
                 ? WHOLE_RING.unwrapped()
-                : OwnRanges.of(state, keyspace, hostId);
+                : OwnedRanges.of(state, keyspace, hostId);
     }
 
     private static boolean isNodeLocal(KeyspaceSchema keyspace) {

@@ -1,6 +1,6 @@
 package io.helenus.engine.streaming;
 
-import io.helenus.engine.messaging.Hello;
+import io.helenus.engine.messaging.connection.Hello;
 import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.DataInputStream;

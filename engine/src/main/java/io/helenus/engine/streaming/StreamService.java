@@ -7,7 +7,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /// Takes files that others send to this node. Connections come from the node's port for other nodes, as
-/// kind [io.helenus.engine.messaging.Hello#STREAMING]; each is served on its event loop and by workers.
+/// kind [io.helenus.engine.messaging.connection.Hello#STREAMING]; each is served on its event loop and by workers.
 public final class StreamService implements AutoCloseable {
     /// Connections at a time.
     public static final int CONNECTIONS_MAX = 64;

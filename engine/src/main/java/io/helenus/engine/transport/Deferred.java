@@ -1,6 +1,6 @@
 package io.helenus.engine.transport;
 
-import io.helenus.engine.coordinator.AskedRows;
+import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.Recipient;
@@ -219,7 +219,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
     }
 
     /// Waits for other nodes, which were asked, and tries again on the loop.
-    void awaitAnswers(AskedRows asked) {
+    void awaitAnswers(AsyncRead asked) {
         asked.whenAnswered(() -> {
             if (loop.eventLoop.inEventLoop() && !loop.busy) {
                 answered();

@@ -1,6 +1,6 @@
 package io.helenus.engine.transport;
 
-import io.helenus.engine.coordinator.AskedRows;
+import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.BoundValues;
@@ -400,7 +400,7 @@ final class Dispatcher {
         ticket.work(detached, work);
         long now = loop.shared.nanoTime.getAsLong();
         ticket.describe(task, now);
-        AskedRows asked = detached.asked;
+        AsyncRead asked = detached.asked;
         if (asked == null) {
             loop.submit(ticket);
         } else {

@@ -1,5 +1,6 @@
 package io.helenus.engine.types;
 
+import io.helenus.engine.types.text.InetText;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.HexFormat;
 

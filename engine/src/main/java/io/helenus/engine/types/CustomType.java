@@ -1,5 +1,7 @@
 package io.helenus.engine.types;
 
+import io.helenus.engine.types.text.CompositeText;
+import io.helenus.engine.types.text.Literals;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -12,8 +14,8 @@ public final class CustomType implements CqlType {
     /// What a composite type is made of.
     ///
     /// @param aliases of the types, one letter each, if it is dynamic; else empty
-    record Composite(boolean isDynamic, String aliases, List<CqlType> types) {
-        Composite {
+    public record Composite(boolean isDynamic, String aliases, List<CqlType> types) {
+        public Composite {
             types = List.copyOf(types);
         }
     }

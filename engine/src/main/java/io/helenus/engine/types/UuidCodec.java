@@ -3,8 +3,8 @@ package io.helenus.engine.types;
 import io.helenus.sstable.model.ByteWriter;
 
 /// UUIDs in keys are 16 bytes whose first four bits are the version.
-abstract class UuidCodec extends ValueCodec {
-    static final int UUID_BYTES = 2 * Long.BYTES;
+public abstract class UuidCodec extends ValueCodec {
+    public static final int UUID_BYTES = 2 * Long.BYTES;
     private static final int VERSION_TIME = 1;
 
     /// Version, then time for version 1, then the low half: all unsigned.

@@ -12,18 +12,18 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// The values of a base row's primary key, by column. Reused; one thread.
-final class BaseKey implements ViewFilter.Key {
+public final class BaseKey implements ViewFilter.Key {
     private final TableSchema table;
     private final byte[] @Nullable [] values;
     private final ByteWriter decoded = new ByteWriter(32);
 
-    BaseKey(TableSchema table) {
+    public BaseKey(TableSchema table) {
         this.table = table;
         values = new byte[table.partitionKey().size() + table.clustering().size()][];
     }
 
     /// @param key begins with token, length and key
-    void atPartition(byte[] key) {
+    public void atPartition(byte[] key) {
         int at = RowKeys.PARTITION_KEY_OFFSET;
         int end = RowKeys.partitionLength(key, 0);
         int columns = table.partitionKey().size();
@@ -38,7 +38,7 @@ final class BaseKey implements ViewFilter.Key {
         }
     }
 
-    void atRow(BaseRow row) {
+    public void atRow(BaseRow row) {
         byte[] entry = row.entry;
         atRow(row.position, entry == null ? null : new RowView().wrap(entry, 0, entry.length));
     }

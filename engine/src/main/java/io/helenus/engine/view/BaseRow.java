@@ -11,27 +11,28 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// What a row of a base table has, or what is going to be written to it. Of one thread.
-final class BaseRow {
+public final class BaseRow {
     /// An element of a multi-cell column, or the deletion of all that it had.
     ///
     /// @param suffix what its key has after the row's position: the column's number and the path
     /// @param value as [io.helenus.sstable.model] says
-    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    @SuppressWarnings("ArrayRecordComponent")
+    public // nobody compares them
     record Element(byte[] suffix, byte[] value) {
-        int column() {
+        public int column() {
             return ByteWriter.getUnsignedShort(suffix, 0);
         }
     }
 
-    final byte[] position;
-    byte @Nullable [] entry; // of the row itself; null if it has only elements
-    final List<Element> elements = new ArrayList<>(0);
+    public final byte[] position;
+    public byte @Nullable [] entry; // of the row itself; null if it has only elements
+    public final List<Element> elements = new ArrayList<>(0);
 
     /// Of a range that the row is in.
-    Deletion deletion = Deletion.NONE;
+    public Deletion deletion = Deletion.NONE;
 
     /// @param position what follows the partition in its key
-    BaseRow(byte[] position) {
+    public BaseRow(byte[] position) {
         this.position = position;
     }
 
@@ -67,7 +68,7 @@ final class BaseRow {
     }
 
     /// Up to when multi-cell columns were deleted as a whole, by their numbers.
-    Map<Integer, Long> deletedColumns() {
+    public Map<Integer, Long> deletedColumns() {
         Map<Integer, Long> deleted = new HashMap<>();
         ElementView element = new ElementView();
         for (Element each : elements) {

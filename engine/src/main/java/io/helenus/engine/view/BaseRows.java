@@ -11,9 +11,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Reads rows of a base table as they are stored: deletions, too. Reused; one thread.
-final class BaseRows {
+public final class BaseRows {
     /// Takes rows in order; those of a partition come after each other.
-    interface Taker {
+    public interface Taker {
         /// @param partition token, length and key
         /// @return whether it took the row; if not, it gets no more
         boolean row(byte[] partition, BaseRow row);
@@ -88,7 +88,7 @@ final class BaseRows {
     /// All rows of a cursor, static ones apart.
     ///
     /// @return the deletion in force at its end, if all were taken
-    Deletion read(RowCursor cursor, Taker taker) {
+    public Deletion read(RowCursor cursor, Taker taker) {
         byte[] partition = {};
         BaseRow row = null;
         next = null;

@@ -7,7 +7,7 @@ import io.helenus.sstable.model.RowCursor;
 ///
 /// @param timestamp [RowCursor#NO_DELETION] if it deletes nothing
 /// @param time unsigned seconds since 1970
-record Deletion(long timestamp, int time) {
+public record Deletion(long timestamp, int time) {
     static final Deletion NONE = new Deletion(RowCursor.NO_DELETION, 0);
 
     boolean isNone() {
@@ -15,14 +15,14 @@ record Deletion(long timestamp, int time) {
     }
 
     /// The one that is in force if both are.
-    Deletion or(long otherTimestamp, int otherTime) {
+    public Deletion or(long otherTimestamp, int otherTime) {
         return otherTimestamp != RowCursor.NO_DELETION
                         && Cells.deletionWins(otherTimestamp, otherTime, timestamp, time)
                 ? new Deletion(otherTimestamp, otherTime)
                 : this;
     }
 
-    Deletion or(Deletion other) {
+    public Deletion or(Deletion other) {
         return or(other.timestamp, other.time);
     }
 }

@@ -1,6 +1,6 @@
 package io.helenus.engine.view;
 
-import io.helenus.engine.storage.Followers;
+import io.helenus.engine.storage.AttachedViews;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -18,7 +18,7 @@ final class ExistingRows implements BaseRows.Taker {
     private final byte[] from;
     private final long schemaEpoch;
     private final long nowSeconds;
-    private final List<Followers.Write> writes = new ArrayList<>();
+    private final List<AttachedViews.Write> writes = new ArrayList<>();
     private byte[] partition = {};
     private ViewWrites out;
     private long partitions;
@@ -68,7 +68,7 @@ final class ExistingRows implements BaseRows.Taker {
         }
     }
 
-    List<Followers.Write> writes() {
+    List<AttachedViews.Write> writes() {
         endPartition();
         partition = new byte[0];
         return writes;

@@ -1,8 +1,8 @@
 package io.helenus.engine.view;
 
-import io.helenus.engine.storage.DroppedContent;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
+import io.helenus.engine.storage.read.DroppedContent;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.ElementView;
@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// What writes do to one partition of a base table, row by row. Of one thread.
-final class PartitionChange {
+public final class PartitionChange {
     /// Rows between two places were deleted.
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them
     record Range(byte[] start, byte[] end, Deletion deletion) {
@@ -30,7 +30,7 @@ final class PartitionChange {
         }
     }
 
-    final byte[] partition;
+    public final byte[] partition;
     private final SortedMap<byte[], BaseRow> rows = new TreeMap<>(Arrays::compareUnsigned);
     private final List<Range> ranges = new ArrayList<>(0);
     private final RowReconciler reconciler = new RowReconciler();
@@ -38,7 +38,7 @@ final class PartitionChange {
     private final @Nullable DroppedContent dropped;
 
     /// @param partition token, length and key
-    PartitionChange(byte[] partition) {
+    public PartitionChange(byte[] partition) {
         this(partition, DroppedCells.NONE);
     }
 
@@ -51,7 +51,7 @@ final class PartitionChange {
     /// Takes in what a mutation does.
     ///
     /// @param reader at its first operation
-    void add(MutationReader reader) {
+    public void add(MutationReader reader) {
         byte[] array = reader.array();
         Operation operation = reader.next();
         while (operation != Operation.END) {
@@ -115,7 +115,7 @@ final class PartitionChange {
         return rows.containsKey(position);
     }
 
-    Collection<BaseRow> rows() {
+    public Collection<BaseRow> rows() {
         return rows.values();
     }
 

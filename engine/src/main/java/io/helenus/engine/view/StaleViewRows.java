@@ -1,7 +1,7 @@
 package io.helenus.engine.view;
 
 import io.helenus.engine.schema.HiddenCells;
-import io.helenus.engine.storage.Followers.ReplicaRole;
+import io.helenus.engine.storage.AttachedViews.ReplicaRole;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.SSTable;

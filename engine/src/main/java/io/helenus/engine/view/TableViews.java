@@ -1,7 +1,7 @@
 package io.helenus.engine.view;
 
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.storage.Followers;
+import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.TableStore;
@@ -15,7 +15,7 @@ import java.util.UUID;
 import java.util.function.LongFunction;
 
 /// The materialized views of one table. Immutable; any thread.
-public final class TableViews implements Followers {
+public final class TableViews implements AttachedViews {
     private final TableSchema base;
     private final List<ViewMapping> mappings;
     private final List<UUID> ids;

@@ -1,7 +1,7 @@
 package io.helenus.engine.view;
 
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.storage.Followers;
+import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.TableStore;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Computes the view updates of some writes to a base table, under the locks of their partitions. They come in parts of
 /// bounded size, in the order of rows and then of views; between two parts no stored row is held in memory.
-final class ViewChanges implements Followers.Changes {
+final class ViewChanges implements AttachedViews.Changes {
     /// Limits of the stored rows that one part reads for range deletions.
     private static final int ROWS_MAX = 2_000;
 
@@ -39,7 +39,7 @@ final class ViewChanges implements Followers.Changes {
     private final TableSchema base;
     private final List<ViewMapping> mappings;
     private final long nowSeconds;
-    private final LongFunction<Followers.ReplicaRole> roles;
+    private final LongFunction<AttachedViews.ReplicaRole> roles;
     private final List<PartitionChange> changes;
     private final BaseKey key;
     private final RowReconciler reconciler = new RowReconciler();
@@ -71,7 +71,7 @@ final class ViewChanges implements Followers.Changes {
             List<ViewMapping> mappings,
             WriteBatch writes,
             long nowSeconds,
-            LongFunction<Followers.ReplicaRole> roles) {
+            LongFunction<AttachedViews.ReplicaRole> roles) {
         this.table = table;
         this.base = base;
         this.mappings = mappings;
@@ -117,8 +117,8 @@ final class ViewChanges implements Followers.Changes {
     }
 
     @Override
-    public List<Followers.Write> next(ReadContext context, ReadMode mode) {
-        List<Followers.Write> updates = new ArrayList<>();
+    public List<AttachedViews.Write> next(ReadContext context, ReadMode mode) {
+        List<AttachedViews.Write> updates = new ArrayList<>();
         BaseRows reader = new BaseRows();
         long purgeSeconds = nowSeconds - base.options().gcGraceSeconds();
         StaleViewRows stale =
@@ -129,7 +129,7 @@ final class ViewChanges implements Followers.Changes {
         bytes = 0;
         updateBytes = 0;
         try (ReadView view = table.read(context)) {
-            while (hasMore() && !isFull() && updateBytes < Followers.PART_BYTES_MAX) {
+            while (hasMore() && !isFull() && updateBytes < AttachedViews.PART_BYTES_MAX) {
                 PartitionChange change = changes.get(partition);
                 long token = RowKeys.token(change.partition, 0);
                 key.atPartition(change.partition);
@@ -154,7 +154,7 @@ final class ViewChanges implements Followers.Changes {
     }
 
     private boolean hasRoom(ViewWrites out) {
-        return updateBytes + out.bytes() < Followers.PART_BYTES_MAX;
+        return updateBytes + out.bytes() < AttachedViews.PART_BYTES_MAX;
     }
 
     /// Computes the updates for the next rows of a partition, until the part is full.

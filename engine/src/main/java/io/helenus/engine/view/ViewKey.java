@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// @param partition token, length and key
 /// @param position what follows them
 /// @param spelling the values of its clustering, if the position does not give them back
-@SuppressWarnings("ArrayRecordComponent") // compared by [#isSame] only
+@SuppressWarnings("ArrayRecordComponent")
+public // compared by [#isSame] only
 record ViewKey(byte[] partition, byte[] position, byte @Nullable [] spelling) {
     /// @param values of the columns of the table's key
     /// @return null if no row can have that key
-    static @Nullable ViewKey of(TableSchema table, ViewFilter.Key values) {
+    public static @Nullable ViewKey of(TableSchema table, ViewFilter.Key values) {
         ByteWriter partitionKey = new ByteWriter(32);
         int columns = table.partitionKey().size();
         for (ColumnSchema column : table.partitionKey()) {
@@ -68,7 +69,7 @@ record ViewKey(byte[] partition, byte[] position, byte @Nullable [] spelling) {
         return spelling.toArray();
     }
 
-    boolean isSame(ViewKey other) {
+    public boolean isSame(ViewKey other) {
         return Arrays.equals(partition, other.partition) && Arrays.equals(position, other.position);
     }
 }

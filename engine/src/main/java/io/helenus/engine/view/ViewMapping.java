@@ -10,7 +10,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// How rows of a base table become rows of one of its views. Immutable; any thread.
-final class ViewMapping {
+public final class ViewMapping {
     private static final int NOT_THERE = -1;
 
     private final TableSchema base;
@@ -19,7 +19,7 @@ final class ViewMapping {
     private final int deciding;
     private final int[] cells; // by number of the base table's column
 
-    ViewMapping(TableSchema base, TableSchema view) {
+    public ViewMapping(TableSchema base, TableSchema view) {
         this.base = base;
         this.view = view;
         ViewSchema definition = view.view();
@@ -53,12 +53,12 @@ final class ViewMapping {
     }
 
     /// Whether a column of the base table that is not in its key is in the view's.
-    boolean isDecided() {
+    public boolean isDecided() {
         return deciding != NOT_THERE;
     }
 
     /// Number in the base table of that column.
-    int deciding() {
+    public int deciding() {
         return deciding;
     }
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Says what a view has to be told when a row of its base table changes. That depends on nothing but the row before and
 /// the change; it can be told in any order, and more than once: see the package. Reused; one thread.
-final class ViewRows {
+public final class ViewRows {
     private final ViewMapping mapping;
     private final @Nullable StaleViewRows stale;
     private final BaseKey key;
@@ -15,7 +15,7 @@ final class ViewRows {
     private final RowView row = new RowView();
 
     /// Without looking at stored view rows.
-    ViewRows(ViewMapping mapping, BaseKey key) {
+    public ViewRows(ViewMapping mapping, BaseKey key) {
         this(mapping, key, null);
     }
 
@@ -28,7 +28,7 @@ final class ViewRows {
     }
 
     /// Writes the view updates of a stored base row, as if all of it were written now.
-    void add(BaseRow stored, long nowSeconds, ViewWrites out) {
+    public void add(BaseRow stored, long nowSeconds, ViewWrites out) {
         BaseRow nothing = new BaseRow(stored.position);
         change(RowChange.of(nothing, stored, new RowReconciler()), nowSeconds, out);
     }

@@ -1,6 +1,6 @@
 package io.helenus.engine.view;
 
-import io.helenus.engine.storage.Followers;
+import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Collects the view updates of one base partition: one mutation for each view partition. One thread.
-final class ViewWrites {
+public final class ViewWrites {
     /// Up to this many mutations are searched linearly.
     private static final int FEW = 8;
 
@@ -56,7 +56,7 @@ final class ViewWrites {
     private long otherBytes;
 
     /// @param mayDefer whether a view row may be spread over mutations that are encoded later
-    ViewWrites(long schemaEpoch, boolean mayDefer) {
+    public ViewWrites(long schemaEpoch, boolean mayDefer) {
         this.schemaEpoch = schemaEpoch;
         this.mayDefer = mayDefer;
     }
@@ -140,10 +140,10 @@ final class ViewWrites {
 
     /// @param token of the base partition
     /// @param timestamp the oldest in the base write
-    void addTo(List<Followers.Write> writes, long token, long timestamp) {
+    public void addTo(List<AttachedViews.Write> writes, long token, long timestamp) {
         for (Update each : updates) {
             writes.add(
-                    new Followers.Write(
+                    new AttachedViews.Write(
                             each.partition().view(),
                             each,
                             each.mutation().length(),
@@ -152,7 +152,7 @@ final class ViewWrites {
         }
         for (Deferred each : deferred) {
             writes.add(
-                    new Followers.Write(
+                    new AttachedViews.Write(
                             each.view(), each.encoder(), each.bytes(), token, timestamp));
         }
     }

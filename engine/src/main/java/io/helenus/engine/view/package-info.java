@@ -26,7 +26,7 @@
 /// The one exception deletes cells that a returning row no longer has. It depends on what this replica has seen, so
 /// [io.helenus.engine.view.StaleViewRows] restricts it to cells that are provably deleted.
 ///
-/// [io.helenus.engine.view.ViewCheck] compares a view with its table nevertheless, for operators who ask for it.
+/// [io.helenus.engine.view.check.ViewCheck] compares a view with its table nevertheless, for operators who ask for it.
 ///
 /// A condition of a view is about the base table's key, so that a row meets it for ever or never.
 @NullMarked

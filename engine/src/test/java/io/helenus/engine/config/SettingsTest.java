@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
-import io.helenus.engine.coordinator.RequestTimeouts;
+import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.transport.IoTransport;
 import java.io.IOException;
 import java.net.InetAddress;

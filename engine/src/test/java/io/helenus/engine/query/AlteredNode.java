@@ -7,7 +7,7 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
-import io.helenus.engine.storage.Followers;
+import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -156,7 +156,7 @@ final class AlteredNode implements AutoCloseable {
     /// Writes to a table as if it had no materialized views.
     void withoutViews(String table, Runnable writes) {
         TableStore store = store(table);
-        Followers views = store.followers();
+        AttachedViews views = store.followers();
         store.followedBy(null);
         writes.run();
         store.followedBy(views);

@@ -3,7 +3,7 @@ package io.helenus.engine.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
-import io.helenus.engine.coordinator.AskedRows;
+import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
@@ -136,7 +136,7 @@ final class LocalNode {
         }
     }
 
-    private static void awaitReplicas(AskedRows asked) {
+    private static void awaitReplicas(AsyncRead asked) {
         CompletableFuture<Boolean> responded = new CompletableFuture<>();
         asked.whenAnswered(() -> responded.complete(true));
         responded.join();

@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 /// A table `t` of a [TestNode] and the node's compactions, in one thread: steps of compactions wait in
 /// the node's queue.
-final class CompactedTable implements AutoCloseable {
+public final class CompactedTable implements AutoCloseable {
 
     private record Timed(long atNanos, Runnable work) {}
 
     final SimulatedDisk disk;
-    final TestNode node;
+    public final TestNode node;
     final TableName name;
     final List<String> events = new ArrayList<>();
     private final PriorityQueue<Timed> timer =
@@ -51,7 +51,7 @@ final class CompactedTable implements AutoCloseable {
     int throughputMiB;
     private @Nullable CompactionManager manager;
 
-    CompactedTable(Random random) {
+    public CompactedTable(Random random) {
         this(random, TestNode.smallBlocks());
     }
 
@@ -153,7 +153,7 @@ final class CompactedTable implements AutoCloseable {
                 true);
     }
 
-    CompactedTable start() throws IOException {
+    public CompactedTable start() throws IOException {
         node.start();
         open();
         return this;
@@ -188,7 +188,7 @@ final class CompactedTable implements AutoCloseable {
         open();
     }
 
-    CompactionManager compactions() {
+    public CompactionManager compactions() {
         CompactionManager opened = manager;
         if (opened == null) {
             throw new IllegalStateException("not started");
@@ -196,12 +196,12 @@ final class CompactedTable implements AutoCloseable {
         return opened;
     }
 
-    TableStore table() {
+    public TableStore table() {
         return node.table(name);
     }
 
     /// Flushes, and leaves compactions where they are.
-    void flush() {
+    public void flush() {
         var flushed = table().flush();
         while (!flushed.isDone()) {
             Runnable next = node.executor.poll();

@@ -2,13 +2,13 @@ package io.helenus.engine.storage;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.CoordinatorEnvironment;
-import io.helenus.engine.coordinator.MutationBatch;
-import io.helenus.engine.coordinator.Reads;
-import io.helenus.engine.coordinator.ServedTable;
-import io.helenus.engine.coordinator.WriteEnd;
-import io.helenus.engine.coordinator.WriteType;
+import io.helenus.engine.coordinator.read.ReadExecutor;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.mutation.MutationWriter;
@@ -29,7 +29,7 @@ final class Counters {
 
     private final OneTable table;
     private Coordinator coordinator;
-    private Reads reads;
+    private ReadExecutor reads;
 
     Counters(OneTable table) {
         this.table = table;
@@ -54,8 +54,8 @@ final class Counters {
         reads = coordinator.newReads();
     }
 
-    ServedTable served() {
-        return new ServedTable(
+    ReplicatedTable served() {
+        return new ReplicatedTable(
                 table.store(),
                 coordinator.replicas().of("ks", ReplicationParams.simple(1)),
                 false,
@@ -63,7 +63,7 @@ final class Counters {
     }
 
     /// What became of an addition.
-    static final class End extends WriteEnd {
+    static final class End extends WriteCompletion {
         boolean isWritten;
         @Nullable CqlException failure;
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 
 /// Keys and values of a small table for tests: a text partition key, one or two int clusterings, simple
 /// columns by id. Tokens are whatever the test says.
-final class Cql {
+public final class Cql {
     private Cql() {}
 
     static byte[] partitionKey(int partition) {
@@ -35,7 +35,7 @@ final class Cql {
         return position;
     }
 
-    static byte[] row(int... clustering) {
+    public static byte[] row(int... clustering) {
         return components(clustering).writeByte(RowKeys.ROW_END).toArray();
     }
 
@@ -43,13 +43,13 @@ final class Cql {
         return new byte[] {RowKeys.POSITION_STATIC};
     }
 
-    static byte[] before(int... clustering) {
+    public static byte[] before(int... clustering) {
         return clustering.length == 0
                 ? new byte[] {RowKeys.POSITION_PARTITION}
                 : components(clustering).writeByte(RowKeys.BOUND_BEFORE).toArray();
     }
 
-    static byte[] after(int... clustering) {
+    public static byte[] after(int... clustering) {
         return components(clustering).writeByte(RowKeys.BOUND_AFTER).toArray();
     }
 
@@ -66,26 +66,26 @@ final class Cql {
                 .toArray();
     }
 
-    static byte[] key(int partition, byte[] position) {
+    public static byte[] key(int partition, byte[] position) {
         return partition(partition).writeBytes(position).toArray();
     }
 
-    static MutationWriter mutation(int partition) {
+    public static MutationWriter mutation(int partition) {
         byte[] key = partitionKey(partition);
         return new MutationWriter().begin(1, token(partition), key, 0, key.length);
     }
 
-    static void entry(MutationWriter to, byte[] position, ByteWriter value) {
+    public static void entry(MutationWriter to, byte[] position, ByteWriter value) {
         to.entry(position, 0, position.length, value.array(), 0, value.length());
     }
 
-    static void deletion(
+    public static void deletion(
             MutationWriter to, byte[] start, byte[] end, long timestamp, int deletionTime) {
         to.rangeDeletion(start, 0, start.length, end, 0, end.length, timestamp, deletionTime);
     }
 
     /// A row that was inserted, with one text cell in column 1.
-    static ByteWriter insert(long timestamp, String value) {
+    public static ByteWriter insert(long timestamp, String value) {
         ByteWriter out = new ByteWriter();
         RowWriter row = new RowWriter().beginLiveRow(out, timestamp);
         byte[] bytes = value.getBytes(StandardCharsets.UTF_8);

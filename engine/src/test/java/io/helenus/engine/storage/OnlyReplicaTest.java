@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.CoordinatorEnvironment;
-import io.helenus.engine.coordinator.Replication;
-import io.helenus.engine.coordinator.ServedTable;
-import io.helenus.engine.coordinator.WriteEnd;
-import io.helenus.engine.coordinator.WriteType;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.placement.Replication;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.gossip.Endpoint;
@@ -37,7 +37,7 @@ final class OnlyReplicaTest {
 
     private final OneTable table = new OneTable(new Random(5), TestNode.smallBlocks());
     private final Coordinator coordinator;
-    private final ServedTable served;
+    private final ReplicatedTable served;
     private final List<ErrorCode> failures = new ArrayList<>();
     private int written;
     private long memtableBytesMax;
@@ -59,7 +59,7 @@ final class OnlyReplicaTest {
                                 new Random(1),
                                 table.node.executor::add));
         served =
-                new ServedTable(
+                new ReplicatedTable(
                         table.store(),
                         coordinator.replicas().of("ks", REPLICATION),
                         false,
@@ -74,8 +74,8 @@ final class OnlyReplicaTest {
     }
 
     private void write(int row) {
-        WriteEnd end =
-                new WriteEnd(ConsistencyLevel.ONE, WriteType.SIMPLE) {
+        WriteCompletion end =
+                new WriteCompletion(ConsistencyLevel.ONE, WriteType.SIMPLE) {
                     @Override
                     protected void written() {
                         written++;

@@ -1,7 +1,7 @@
 package io.helenus.engine.storage;
 
-import io.helenus.commitlog.LogFile;
-import io.helenus.commitlog.LogFiles;
+import io.helenus.commitlog.files.LogFile;
+import io.helenus.commitlog.files.LogFiles;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.MetadataFiles.MetadataFile;
 import io.helenus.engine.storage.files.StorageFiles;

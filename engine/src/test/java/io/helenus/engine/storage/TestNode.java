@@ -3,12 +3,12 @@ package io.helenus.engine.storage;
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.CommitLogOptions;
-import io.helenus.commitlog.LogFiles;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayOptions.OnDamage;
 import io.helenus.commitlog.ReplayProgress;
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
+import io.helenus.commitlog.files.LogFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.cache.BlockCache;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Storage of one node, in one thread: what goes to the executor runs when the test says so, and the
 /// log's agents run within the writes. Can be restarted on the same disk.
-final class TestNode implements AutoCloseable {
+public final class TestNode implements AutoCloseable {
     static final Path ROOT = Path.of("/node");
 
     private final StorageFiles files;
@@ -141,7 +141,7 @@ final class TestNode implements AutoCloseable {
         return running;
     }
 
-    ReadContext context() {
+    public ReadContext context() {
         ReadContext running = context;
         if (running == null) {
             throw new IllegalStateException("The node is down");
@@ -189,7 +189,7 @@ final class TestNode implements AutoCloseable {
     }
 
     /// Writes, and has the agents do their work.
-    Outcome write(TableStore table, ByteWriter mutation) {
+    public Outcome write(TableStore table, ByteWriter mutation) {
         runAgents();
         Outcome outcome = new Outcome();
         if (engine().write(table, mutation, outcome) == WriteOutcome.APPLIED) {

@@ -1,15 +1,18 @@
 package io.helenus.test.arch;
 
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// Imports point one way only.
 abstract class ModuleDirections {
     private static final String OURS = "io.helenus.";
+    private static final List<String> ENGINE_LAYERS = packages().map(Layer::name).toList();
 
     /// A package with those below it, and what of ours it may use beside itself.
     record Layer(String name, List<String> mayUse) {
@@ -43,10 +47,58 @@ abstract class ModuleDirections {
                 Layer.of("junit", "engine", "cql"));
     }
 
-    /// The engine's packages from the bottom to the top. `engine` itself is its front door, and `node`
-    /// its wiring: nobody but the front door and the modules above uses these.
+    /// The engine's packages from the bottom to the top. `engine` itself is its entry point and `node` its wiring;
+    /// only the modules above use those two.
     static Stream<Layer> packages() {
-        return Stream.concat(innerPackages(), outerPackages());
+        return Stream.of(innerPackages(), clusterPackages(), outerPackages()).flatMap(s -> s);
+    }
+
+    /// Each package of the cluster layer may use the base and the packages before it.
+    private static Stream<Layer> clusterPackages() {
+        List<String> base =
+                List.of(
+                        "commitlog",
+                        "gossip",
+                        "sstable",
+                        "engine.cluster",
+                        "engine.compaction",
+                        "engine.error",
+                        "engine.index",
+                        "engine.messaging",
+                        "engine.metadatalog",
+                        "engine.metrics",
+                        "engine.schema",
+                        "engine.storage",
+                        "engine.tracing",
+                        "engine.types",
+                        "engine.view");
+        List<String> order =
+                Stream.of(
+                                "clock",
+                                "placement",
+                                "replica.protocol",
+                                "replica",
+                                "coordinator.request",
+                                "coordinator.write",
+                                "coordinator.read",
+                                "hints",
+                                "batchlog",
+                                "counter",
+                                "paxos",
+                                "repair",
+                                "view.update",
+                                "coordinator",
+                                "view.build",
+                                "view.check",
+                                "topology")
+                        .map("engine."::concat)
+                        .toList();
+        return IntStream.range(0, order.size())
+                .mapToObj(i ->
+                        new Layer(
+                                order.get(i),
+                                Stream.concat(base.stream(), order.subList(0, i).stream())
+                                        .toList()));
     }
 
     private static Stream<Layer> innerPackages() {
@@ -82,33 +134,12 @@ abstract class ModuleDirections {
                 Layer.of("engine.compaction", "commitlog", "sstable", "engine.storage"),
                 Layer.of(
                         "engine.view",
-                        "gossip", // tokens
-                        "sstable",
-                        "engine.error",
-                        "engine.types",
-                        "engine.schema",
-                        "engine.storage",
-                        "engine.coordinator"), // reads and writes as clients do, to compare
-                Layer.of(
-                        "engine.hints",
-                        "sstable", // the interface of a file
-                        "engine.error",
-                        "engine.messaging",
-                        "engine.storage.files"),
-                Layer.of(
-                        "engine.coordinator",
-                        "commitlog",
                         "gossip",
                         "sstable",
                         "engine.error",
-                        "engine.metrics",
                         "engine.types",
                         "engine.schema",
-                        "engine.index",
-                        "engine.storage",
-                        "engine.hints",
-                        "engine.messaging",
-                        "engine.tracing"),
+                        "engine.storage"),
                 Layer.of(
                         "engine.query",
                         "cql",
@@ -124,6 +155,15 @@ abstract class ModuleDirections {
                         "engine.storage.mutation", // how a write is encoded; the coordinator is the
                         // way to data
                         "engine.coordinator",
+                        "engine.coordinator.read",
+                        "engine.coordinator.request",
+                        "engine.coordinator.write",
+                        "engine.clock",
+                        "engine.paxos",
+                        "engine.placement",
+                        "engine.replica",
+                        "engine.replica.protocol",
+                        "engine.view.update",
                         "engine.tracing"),
                 Layer.of(
                         "engine.bulk",
@@ -146,7 +186,8 @@ abstract class ModuleDirections {
                         "engine.error",
                         "engine.types",
                         "engine.schema",
-                        "engine.coordinator",
+                        "engine.coordinator.read",
+                        "engine.placement",
                         "engine.query"),
                 Layer.of("engine.messaging", "gossip"),
                 Layer.of("engine.tracing", "gossip"),
@@ -160,25 +201,11 @@ abstract class ModuleDirections {
                         "engine.messaging",
                         "engine.metadatalog"),
                 Layer.of(
-                        "engine.rebalance",
-                        "gossip",
-                        "engine.cluster",
-                        "engine.coordinator",
-                        "engine.messaging",
-                        "engine.schema"),
-                Layer.of(
-                        "engine.viewbuild",
-                        "sstable",
-                        "engine.messaging", // a timer
-                        "engine.metadatalog",
-                        "engine.schema",
-                        "engine.storage"),
-                Layer.of(
                         "engine.streaming",
                         "gossip",
                         "sstable",
                         "engine.cluster",
-                        "engine.rebalance",
+                        "engine.placement",
                         "engine.error",
                         "engine.messaging",
                         "engine.schema",
@@ -195,7 +222,7 @@ abstract class ModuleDirections {
                         "engine.metrics",
                         "engine.messaging",
                         "engine.json",
-                        "engine.rebalance",
+                        "engine.topology",
                         "engine.types",
                         "engine.schema",
                         "engine.storage",
@@ -203,12 +230,48 @@ abstract class ModuleDirections {
                         "engine.compaction",
                         "engine.tracing",
                         "engine.transport",
+                        "engine.view.check"),
+                Layer.of(
+                        "engine.admin.service",
+                        "gossip",
+                        "sstable",
+                        "engine.admin",
+                        "engine.cluster",
+                        "engine.coordinator",
+                        "engine.error",
+                        "engine.messaging",
+                        "engine.node",
+                        "engine.placement",
+                        "engine.repair",
+                        "engine.schema",
+                        "engine.storage",
+                        "engine.topology",
+                        "engine.transport",
+                        "engine.view.build",
+                        "engine.view.check"),
+                Layer.of(
+                        "engine.schemaservice",
+                        "cql",
+                        "gossip",
+                        "sstable",
+                        "engine.cluster",
+                        "engine.compaction",
+                        "engine.error",
+                        "engine.index",
+                        "engine.metadatalog",
+                        "engine.node",
+                        "engine.placement",
+                        "engine.query",
+                        "engine.schema",
+                        "engine.storage",
+                        "engine.transport",
+                        "engine.types",
                         "engine.view"),
                 Layer.of(
                         "engine.config",
                         "commitlog",
                         "gossip",
-                        "engine.coordinator",
+                        "engine.placement",
                         "engine.error",
                         "engine.hints",
                         "engine.transport"));
@@ -217,10 +280,11 @@ abstract class ModuleDirections {
     /// Inside `engine.schema` everything is made of the model, which knows nothing of the others.
     static Stream<Layer> schemaPackages() {
         return Stream.of(
-                Layer.of("engine.schema"),
-                Layer.of("engine.schema.ddl", "engine.schema"),
-                Layer.of("engine.schema.describe", "engine.schema"),
-                Layer.of("engine.schema.system", "engine.schema"));
+                Layer.of("engine.schema.options"),
+                Layer.of("engine.schema", "engine.schema.options"),
+                Layer.of("engine.schema.ddl", "engine.schema", "engine.schema.options"),
+                Layer.of("engine.schema.describe", "engine.schema", "engine.schema.options"),
+                Layer.of("engine.schema.system", "engine.schema", "engine.schema.options"));
     }
 
     @ParameterizedTest
@@ -256,10 +320,21 @@ abstract class ModuleDirections {
     }
 
     @Test
+    void functionsDoNotDependOnTerms() {
+        noClasses()
+                .that()
+                .resideInAPackage(OURS + "engine.query.function")
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(OURS + "engine.query.term")
+                .check(OurClasses.all());
+    }
+
+    @Test
     void everyPackageOfTheEngineHasItsPlace() {
         Set<String> known =
                 packages().map(Layer::name).collect(Collectors.toCollection(TreeSet::new));
-        known.add("engine"); // the front door
+        known.add("engine"); // the entry point
         known.add("engine.node");
         Set<String> present =
                 OurClasses.all().stream()
@@ -278,21 +353,35 @@ abstract class ModuleDirections {
         classes()
                 .that(
                         DescribedPredicate.describe(
-                                "are in " + layer,
-                                (JavaClass type) -> within(type.getPackageName(), OURS + layer)))
+                                "are in " + layer, (JavaClass type) -> isIn(type, layer.name())))
                 .should()
                 .onlyDependOnClassesThat(
                         DescribedPredicate.describe(
                                 "are in " + layer + " or " + layer.mayUse(),
-                                (JavaClass type) -> allowed(layer, type.getPackageName())))
+                                (JavaClass type) -> allowed(layer, type)))
                 .allowEmptyShould(true)
                 .check(OurClasses.all());
     }
 
-    private static boolean allowed(Layer layer, String used) {
-        return !used.startsWith(OURS)
-                || within(used, OURS + layer)
-                || layer.mayUse().stream().anyMatch(name -> within(used, OURS + name));
+    private static boolean allowed(Layer layer, JavaClass used) {
+        return !used.getPackageName().startsWith(OURS)
+                || isIn(used, layer.name())
+                || layer.mayUse().stream().anyMatch(name -> isIn(used, name));
+    }
+
+    /// A package includes those below it, unless they are layers of the engine themselves.
+    private static boolean isIn(JavaClass type, String name) {
+        // It belongs to placement, but the embedded API has released it in `coordinator`.
+        String actual =
+                type.getName().contains(ConsistencyLevel.class.getName())
+                        ? OURS + "engine.placement"
+                        : type.getPackageName();
+        return within(actual, OURS + name)
+                && (!name.startsWith("engine.")
+                        || ENGINE_LAYERS.stream()
+                                .noneMatch(other ->
+                                        other.startsWith(name + ".")
+                                                && within(actual, OURS + other)));
     }
 
     private static boolean within(String name, String parent) {

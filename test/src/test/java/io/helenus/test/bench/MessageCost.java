@@ -1,16 +1,16 @@
 package io.helenus.test.bench;
 
 import com.sun.management.OperatingSystemMXBean;
-import io.helenus.engine.messaging.Hello;
-import io.helenus.engine.messaging.InternodeServer;
 import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.MessagingOptions;
 import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.NettyTransport;
 import io.helenus.engine.messaging.RequestFailure;
 import io.helenus.engine.messaging.ResponseHandler;
-import io.helenus.engine.messaging.Sockets;
 import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.messaging.connection.Hello;
+import io.helenus.engine.messaging.connection.InternodeServer;
+import io.helenus.engine.messaging.connection.MessagingOptions;
+import io.helenus.engine.messaging.connection.NettyTransport;
+import io.helenus.engine.messaging.connection.Sockets;
 import io.helenus.engine.transport.IoTransport;
 import io.helenus.gossip.Endpoint;
 import io.netty.channel.MultiThreadIoEventLoopGroup;

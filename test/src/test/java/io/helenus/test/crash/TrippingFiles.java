@@ -1,7 +1,7 @@
 package io.helenus.test.crash;
 
-import io.helenus.commitlog.LogFile;
-import io.helenus.commitlog.LogFiles;
+import io.helenus.commitlog.files.LogFile;
+import io.helenus.commitlog.files.LogFiles;
 import io.helenus.engine.node.NodeFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.file.BlockFile;

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.function;
 
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.Elements;

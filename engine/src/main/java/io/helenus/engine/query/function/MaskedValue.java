@@ -1,6 +1,6 @@
 package io.helenus.engine.query.function;
 
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.TypeLimits;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.CqlType;

@@ -2,8 +2,8 @@ package io.helenus.engine.query.function;
 
 import io.helenus.cql.ast.Term.ArithmeticOperator;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;

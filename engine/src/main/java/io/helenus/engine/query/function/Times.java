@@ -1,8 +1,8 @@
 package io.helenus.engine.query.function;
 
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Calendar;

@@ -1,8 +1,8 @@
 package io.helenus.engine.query.function;
 
 import io.helenus.engine.query.plan.PartitionKeys;
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.gossip.ring.Murmur3Token;

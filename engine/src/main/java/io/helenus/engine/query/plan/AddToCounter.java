@@ -1,8 +1,8 @@
 package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.Slice;
 import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.coordinator.PositionRange;
+import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.query.plan.Restriction.Bound;
 import io.helenus.engine.query.plan.Restriction.Containing;
 import io.helenus.engine.query.plan.Restriction.Equal;
@@ -8,9 +8,9 @@ import io.helenus.engine.query.plan.Restriction.In;
 import io.helenus.engine.query.plan.Restriction.InTuples;
 import io.helenus.engine.query.plan.Restriction.Interval;
 import io.helenus.engine.query.plan.Restriction.Like;
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
 import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.sstable.model.ByteWriter;

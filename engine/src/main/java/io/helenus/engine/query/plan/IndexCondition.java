@@ -2,7 +2,7 @@ package io.helenus.engine.query.plan;
 
 import io.helenus.engine.index.ColumnIndex;
 import io.helenus.engine.index.IndexSearch;
-import io.helenus.engine.query.term.Evaluation;
+import io.helenus.engine.query.value.Evaluation;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Slice;
 
 /// Checks that values of a WHERE clause share.
 final class RequiredValue {

@@ -1,8 +1,8 @@
 package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import java.util.ArrayList;
 import java.util.List;

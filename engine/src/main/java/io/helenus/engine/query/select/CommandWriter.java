@@ -1,15 +1,15 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.PositionRange;
-import io.helenus.engine.coordinator.ReadCommand;
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.read.PositionRange;
+import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.index.IndexSearch;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.IndexChoice;
 import io.helenus.engine.query.plan.IndexCondition;
 import io.helenus.engine.query.plan.PartitionRestrictions.TokenRange;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.plan.Workspace;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.tracing.Trace;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
@@ -57,7 +57,7 @@ final class CommandWriter {
     }
 
     /// One row by its whole key.
-    ReadCommand writeRow(SelectPlan plan, ServedTable table) {
+    ReadCommand writeRow(SelectPlan plan, ReplicatedTable table) {
         ByteWriter rowKey = command.row(table, plan.wantedColumns());
         writePartitionPrefix(plan, rowKey);
         plan.where().clustering().writePrefix(workspace.evaluation, slice, rowKey);
@@ -66,7 +66,7 @@ final class CommandWriter {
     }
 
     /// All other reads.
-    ReadCommand write(SelectPlan plan, ServedTable table, @Nullable PagingState resumed) {
+    ReadCommand write(SelectPlan plan, ReplicatedTable table, @Nullable PagingState resumed) {
         firstKey = 0;
         if (plan.where().partitions().isKeys()) {
             writePartitions(plan, table, resumed);
@@ -85,7 +85,7 @@ final class CommandWriter {
     }
 
     private void writePartitions(
-            SelectPlan plan, ServedTable table, @Nullable PagingState resumed) {
+            SelectPlan plan, ReplicatedTable table, @Nullable PagingState resumed) {
         List<PositionRange> ranges = plan.where().clustering().ranges(workspace.evaluation);
         if (plan.where().partitions().isOneKey()) {
             isEmpty = false;
@@ -103,7 +103,7 @@ final class CommandWriter {
         }
     }
 
-    private void writeScan(SelectPlan plan, ServedTable table, @Nullable PagingState resumed) {
+    private void writeScan(SelectPlan plan, ReplicatedTable table, @Nullable PagingState resumed) {
         TokenRange tokens = plan.where().partitions().tokens(workspace.evaluation);
         isEmpty = tokens.last() < tokens.first();
         WhereClause where = plan.where();

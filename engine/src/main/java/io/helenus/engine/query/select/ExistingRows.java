@@ -1,8 +1,9 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.RowAccess;
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.query.selector.FetchedColumns;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;

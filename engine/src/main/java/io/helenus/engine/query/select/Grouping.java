@@ -1,5 +1,6 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.query.selector.Selector;
 import org.jspecify.annotations.Nullable;
 
 /// Which rows make one row of the result together. They always lie side by side, as groups follow the primary key.

@@ -6,6 +6,7 @@ import io.helenus.engine.index.ColumnIndex;
 import io.helenus.engine.index.vector.Similarity;
 import io.helenus.engine.query.plan.WhereAnalyzer;
 import io.helenus.engine.query.plan.WhereClause;
+import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.ValueTerm;

@@ -2,8 +2,8 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.RowFilter;
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;

@@ -4,6 +4,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.PartitionKeys;
+import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;

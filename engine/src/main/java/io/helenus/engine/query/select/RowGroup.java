@@ -1,7 +1,11 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.selector.Aggregate;
+import io.helenus.engine.query.selector.ComputedRow;
+import io.helenus.engine.query.selector.RowValues;
+import io.helenus.engine.query.selector.Selector;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.sstable.model.ByteWriter;
@@ -165,7 +169,7 @@ final class RowGroup {
         }
 
         @Override
-        byte @Nullable [] value(int index) {
+        public byte @Nullable [] value(int index) {
             throw new IllegalStateException("A group has no columns but by aggregates");
         }
     }

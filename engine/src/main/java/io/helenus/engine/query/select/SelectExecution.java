@@ -1,14 +1,14 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.IndexNotBuiltException;
-import io.helenus.engine.coordinator.ReadCommand;
-import io.helenus.engine.coordinator.RowAccess;
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.PartitionRestrictions;
 import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.plan.Workspace;
+import io.helenus.engine.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -94,7 +94,7 @@ public final class SelectExecution {
     ///
     /// @return what it reads
     public ReadCommand begin(
-            SelectPlan selectPlan, Request request, ServedTable table, boolean ioAllowed) {
+            SelectPlan selectPlan, Request request, ReplicatedTable table, boolean ioAllowed) {
         start(selectPlan, request, ioAllowed);
         if (selectPlan.simpleRow()) {
             values.clear();

@@ -2,6 +2,9 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.result.ResultMetadata;
+import io.helenus.engine.query.selector.Aggregate;
+import io.helenus.engine.query.selector.FetchedColumns;
+import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.TableSchema;
 import java.util.List;

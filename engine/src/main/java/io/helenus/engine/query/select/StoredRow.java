@@ -2,8 +2,11 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.plan.PartitionKeys;
 import io.helenus.engine.query.plan.Spellings;
-import io.helenus.engine.query.term.Evaluation;
-import io.helenus.engine.query.term.Slice;
+import io.helenus.engine.query.selector.CellTimes;
+import io.helenus.engine.query.selector.FetchedColumns;
+import io.helenus.engine.query.selector.RowValues;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;

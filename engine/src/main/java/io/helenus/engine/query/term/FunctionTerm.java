@@ -2,6 +2,8 @@ package io.helenus.engine.query.term;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import java.util.List;
 
 /// A function call whose arguments do not depend on a row.

@@ -1,5 +1,7 @@
 package io.helenus.engine.query.term;
 
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.sstable.model.ByteWriter;
 
 /// `'now'` where a timestamp is expected: the time of the request, in milliseconds.

@@ -1,5 +1,7 @@
 package io.helenus.engine.query.term;
 
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NormalForm;
 import org.jspecify.annotations.Nullable;

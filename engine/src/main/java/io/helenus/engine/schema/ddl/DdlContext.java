@@ -1,9 +1,9 @@
 package io.helenus.engine.schema.ddl;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.schema.CompactionParams;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.CompactionParams;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

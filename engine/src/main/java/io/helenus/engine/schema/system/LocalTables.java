@@ -11,9 +11,9 @@ import static io.helenus.engine.types.NativeType.TIMESTAMP;
 import static io.helenus.engine.types.NativeType.TIMEUUID;
 import static io.helenus.engine.types.NativeType.UUID;
 
-import io.helenus.engine.schema.CompactionParams;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;

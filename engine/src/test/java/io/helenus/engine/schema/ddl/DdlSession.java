@@ -8,7 +8,7 @@ import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Use;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.plan.ViewWhere;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;

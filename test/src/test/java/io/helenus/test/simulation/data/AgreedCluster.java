@@ -15,7 +15,7 @@ import java.util.UUID;
 
 /// The schema and the nodes that a cluster has agreed on. They change while nodes work, and each follows in its own
 /// time: how they agree is simulated in [io.helenus.test.simulation].
-final class AgreedCluster {
+public final class AgreedCluster {
     static final UUID ID = new UUID(7, 7);
     static final String NAME = "simulated";
     private static final int MOVING = -1;
@@ -38,7 +38,7 @@ final class AgreedCluster {
         }
     }
 
-    ClusterState latest() {
+    public ClusterState latest() {
         return latest;
     }
 
@@ -72,7 +72,7 @@ final class AgreedCluster {
     }
 
     /// Whether each node has followed the last change, running or not.
-    boolean isFollowed() {
+    public boolean isFollowed() {
         return cluster.nodes.stream().allMatch(node -> node.state().epoch() == latest.epoch());
     }
 

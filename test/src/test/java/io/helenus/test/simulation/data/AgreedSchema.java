@@ -9,7 +9,7 @@ import io.helenus.test.simulation.Simulation;
 import java.util.function.BiFunction;
 
 /// A column that comes and goes.
-final class AgreedSchema {
+public final class AgreedSchema {
     static final String COLUMN = "extra";
 
     /// What the clock of who drops it is ahead of all others that writes have their timestamps from: so nothing is left
@@ -56,7 +56,7 @@ final class AgreedSchema {
     }
 
     /// @throws io.helenus.engine.cluster.InvalidTransformationException if the cluster refuses it
-    void apply(String statement) {
+    public void apply(String statement) {
         agreed.apply(new ClusterTransformation.ChangeSchema(define.apply(latest(), statement)));
     }
 

@@ -9,12 +9,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What a node has answered: rows of whole numbers, and where the next page begins.
-@SuppressWarnings("ArrayRecordComponent") // compared as texts
+@SuppressWarnings("ArrayRecordComponent")
+public // compared as texts
 record Answer(List<long[]> rows, byte @Nullable [] next) {
-    static final long NULL = Long.MIN_VALUE;
+    public static final long NULL = Long.MIN_VALUE;
     private static final int HAS_MORE_PAGES = 2;
 
-    Answer {
+    public Answer {
         rows = List.copyOf(rows);
     }
 
@@ -52,7 +53,7 @@ record Answer(List<long[]> rows, byte @Nullable [] next) {
     }
 
     /// Of a conditional write.
-    boolean isApplied() {
+    public boolean isApplied() {
         return rows.getFirst()[0] == 1;
     }
 

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Write logged batches to two partitions each. In the end both halves of one are there, or none.
-final class BatchClients extends Clients {
-    static final String TABLE = "CREATE TABLE halves (k int PRIMARY KEY, v int)";
+public final class BatchClients extends Clients {
+    public static final String TABLE = "CREATE TABLE halves (k int PRIMARY KEY, v int)";
     private static final String SELECT = "SELECT v FROM halves WHERE k = ?";
     private static final String BATCH =
             """
@@ -34,12 +34,12 @@ final class BatchClients extends Clients {
     private final List<Told> batches = new ArrayList<>();
     private final List<ConsistencyLevel> levels = new ArrayList<>(); // by batch
 
-    BatchClients(DataCluster cluster) {
+    public BatchClients(DataCluster cluster) {
         super(cluster);
     }
 
     @Override
-    void act() {
+    public void act() {
         int batch = batches.size();
         batches.add(Told.NOTHING);
         ConsistencyLevel level =
@@ -71,7 +71,7 @@ final class BatchClients extends Clients {
 
     /// Waits until nodes have written what others have left.
     @Override
-    void settle(QuietReader quiet) {
+    public void settle(QuietReader quiet) {
         Query count = Query.of(ONE, "SELECT count(*) FROM system.batches");
         for (DataNode node : cluster.nodes) {
             int seconds = 0;
@@ -86,17 +86,17 @@ final class BatchClients extends Clients {
 
     /// Whoever keeps a batch may write it at any time.
     @Override
-    boolean leadThemselves() {
+    public boolean leadThemselves() {
         return false;
     }
 
     @Override
-    void requireEqualReplicas(QuietReader quiet, String when) {
+    public void requireEqualReplicas(QuietReader quiet, String when) {
         quiet.requireEqualReplicas(SELECT, Math.min(2 * batches.size(), COMPARED_MAX), when);
     }
 
     @Override
-    void checkEnd(QuietReader quiet) {
+    public void checkEnd(QuietReader quiet) {
         Query query = Query.of(ALL, "SELECT k, v FROM halves");
         int[] found = new int[batches.size()];
         for (long[] row : quiet.read(query).rows()) {

@@ -1,8 +1,8 @@
 package io.helenus.test.simulation.data;
 
 import io.helenus.cql.ast.SchemaStatement;
-import io.helenus.engine.coordinator.ClusterReplicas;
-import io.helenus.engine.coordinator.ServedTable;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.query.Tables;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -35,19 +35,19 @@ record Catalog(DataNode node, StorageEngine storage, ClusterReplicas replicas)
         return null;
     }
 
-    @Nullable ServedTable stored(UUID id) {
+    @Nullable ReplicatedTable stored(UUID id) {
         TableSchema table = current().table(id);
         KeyspaceSchema keyspace = table == null ? null : current().keyspace(table.keyspace());
         return table == null || keyspace == null ? null : stored(keyspace, table);
     }
 
     @Override
-    public ServedTable stored(KeyspaceSchema keyspace, TableSchema table) {
+    public ReplicatedTable stored(KeyspaceSchema keyspace, TableSchema table) {
         TableStore store = storage.table(table.id());
         if (store == null) {
             throw new IllegalStateException(table + " is not open");
         }
-        return new ServedTable(
+        return new ReplicatedTable(
                 store,
                 replicas.of(keyspace.name(), keyspace.replication()),
                 table.hasStatic(),

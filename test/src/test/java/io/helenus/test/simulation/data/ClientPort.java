@@ -1,6 +1,6 @@
 package io.helenus.test.simulation.data;
 
-import io.helenus.engine.coordinator.AskedRows;
+import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.QueryProcessor;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Takes the requests of clients as the native protocol does: each is tried where it arrives, and again on a thread of
 /// its own if it has to wait.
-final class ClientPort {
+public final class ClientPort {
     /// A process forgets what was prepared.
     static final QueryProcessor.PreparedStore NOT_SAVED =
             new QueryProcessor.PreparedStore() {
@@ -51,7 +51,7 @@ final class ClientPort {
         client.useKeyspace(DataCluster.KEYSPACE);
     }
 
-    void ask(Query query, Reply reply) {
+    public void ask(Query query, Reply reply) {
         Pending pending = new Pending(reply);
         open.add(pending);
         process.later(0, () -> attempt(query, request(query), false, pending));
@@ -70,7 +70,7 @@ final class ClientPort {
                 case NEEDS_IO ->
                         threads.execute(() -> attempt(query, request(query), true, pending));
                 case ASKED -> {
-                    AskedRows asked = request.asked;
+                    AsyncRead asked = request.asked;
                     if (asked == null) {
                         throw new IllegalStateException("Nobody was asked");
                     }

@@ -5,17 +5,17 @@ import static io.helenus.test.simulation.Simulation.MILLI;
 import io.helenus.test.simulation.Simulation;
 
 /// Clients that each do one thing after the other, through any node, and note what they were told.
-abstract class Clients {
+public abstract class Clients {
     private static final long PAUSE_NANOS_MIN = MILLI / 10;
     private static final long PAUSE_NANOS_MAX = 500 * MILLI;
 
-    final DataCluster cluster;
-    final Simulation simulation;
+    public final DataCluster cluster;
+    public final Simulation simulation;
     private boolean stopped;
     private int busy;
     private int requests;
 
-    Clients(DataCluster cluster) {
+    public Clients(DataCluster cluster) {
         this.cluster = cluster;
         simulation = cluster.simulation;
     }
@@ -23,7 +23,7 @@ abstract class Clients {
     /// Writes what there is before all else.
     void prepare(QuietReader quiet) {}
 
-    void begin(int count) {
+    public void begin(int count) {
         stopped = false;
         for (int i = 0; i < count; i++) {
             simulation.after(simulation.between(0, PAUSE_NANOS_MAX), this::next);
@@ -38,9 +38,9 @@ abstract class Clients {
     }
 
     /// Asks for something, and then calls [#done].
-    abstract void act();
+    public abstract void act();
 
-    void done() {
+    public void done() {
         busy--;
         requests++;
         // Often right after what others do, and sometimes much later.
@@ -48,16 +48,16 @@ abstract class Clients {
     }
 
     /// They end what they have begun.
-    void stop() {
+    public void stop() {
         stopped = true;
     }
 
     /// Whether a node writes to others only while a client of its own waits for that.
-    boolean leadThemselves() {
+    public boolean leadThemselves() {
         return true;
     }
 
-    boolean areIdle() {
+    public boolean areIdle() {
         return busy == 0;
     }
 
@@ -68,10 +68,10 @@ abstract class Clients {
     /// Waits for what nodes have still to do with their writes, when all have their answers and see each other.
     void settle(QuietReader quiet) {}
 
-    abstract void requireEqualReplicas(QuietReader reader, String when);
+    public abstract void requireEqualReplicas(QuietReader reader, String when);
 
     /// Reads from all replicas what is there in the end, when all is quiet.
-    abstract void checkEnd(QuietReader reader);
+    public abstract void checkEnd(QuietReader reader);
 
     Simulation.Failure failure(Query query, String what) {
         return simulation.failure(query + ": " + what);

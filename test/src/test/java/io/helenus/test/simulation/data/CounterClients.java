@@ -8,8 +8,8 @@ import io.helenus.engine.error.CqlException;
 import java.math.BigInteger;
 
 /// Add to counters and read them. What was acknowledged counts once; what failed counts once or not at all.
-final class CounterClients extends Clients {
-    static final String TABLE = "CREATE TABLE counts (p int PRIMARY KEY, n counter)";
+public final class CounterClients extends Clients {
+    public static final String TABLE = "CREATE TABLE counts (p int PRIMARY KEY, n counter)";
     private static final String SELECT = "SELECT n FROM counts WHERE p = ?";
     private static final int COUNTERS = 2;
     private static final int ADDED_MAX = 5;
@@ -45,7 +45,7 @@ final class CounterClients extends Clients {
     }
 
     @Override
-    void act() {
+    public void act() {
         int p = simulation.random.nextInt(COUNTERS);
         if (simulation.happens(0.7)) {
             add(p, 1 + simulation.random.nextInt(ADDED_MAX));
@@ -129,17 +129,17 @@ final class CounterClients extends Clients {
 
     /// One replica adds, whoever was asked.
     @Override
-    boolean leadThemselves() {
+    public boolean leadThemselves() {
         return false;
     }
 
     @Override
-    void requireEqualReplicas(QuietReader quiet, String when) {
+    public void requireEqualReplicas(QuietReader quiet, String when) {
         quiet.requireEqualReplicas(SELECT, COUNTERS, when);
     }
 
     @Override
-    void checkEnd(QuietReader quiet) {
+    public void checkEnd(QuietReader quiet) {
         for (int p = 0; p < COUNTERS; p++) {
             Query query = Query.of(ALL, SELECT, p);
             long value = value(quiet.read(query));

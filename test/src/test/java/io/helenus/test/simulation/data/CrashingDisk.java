@@ -1,7 +1,7 @@
 package io.helenus.test.simulation.data;
 
-import io.helenus.commitlog.LogFile;
-import io.helenus.commitlog.LogFiles;
+import io.helenus.commitlog.files.LogFile;
+import io.helenus.commitlog.files.LogFiles;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.file.BlockFile;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// The files of a node, in memory. When the process ends, all that it has written is there for the next one; when
 /// power is lost, the last writes to each file and the last changes of names may be gone, as far as they were not
 /// forced. What was open before is of no use after either. It may be full for a while, and damage files.
-final class CrashingDisk implements StorageFiles, LogFiles {
+public final class CrashingDisk implements StorageFiles, LogFiles {
     private static final byte[] NOTHING = {};
     private static final int FIRST_BLOCK_OFFSET = 100;
 
@@ -111,12 +111,12 @@ final class CrashingDisk implements StorageFiles, LogFiles {
     }
 
     /// From now on a power loss takes every write that was not fsynced, not only some.
-    void loseAllUnsynced() {
+    public void loseAllUnsynced() {
         losesAllUnsynced = true;
     }
 
     /// Whether files can neither come nor grow.
-    void setFull(boolean full) {
+    public void setFull(boolean full) {
         isFull = full;
         wasAtFault |= full;
     }
@@ -145,7 +145,7 @@ final class CrashingDisk implements StorageFiles, LogFiles {
     }
 
     /// Flips a bit in the first data block of each SSTable in a directory tree.
-    void corruptFirstBlocks(Path tree) {
+    public void corruptFirstBlocks(Path tree) {
         directories.forEach((_, files) ->
                 files.forEach((path, content) -> {
                     if (path.startsWith(tree) && path.toString().endsWith(".sst")) {

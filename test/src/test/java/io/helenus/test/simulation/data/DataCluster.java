@@ -6,13 +6,13 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.SchemaStatement;
-import io.helenus.engine.coordinator.RequestTimeouts;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.query.plan.ViewWhere;
-import io.helenus.engine.query.term.TimeUuids;
+import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
@@ -42,19 +42,19 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes of a story, what all of them know, and the network between them.
-final class DataCluster {
-    static final String KEYSPACE = "k";
-    static final int REPLICAS = 3;
+public final class DataCluster {
+    public static final String KEYSPACE = "k";
+    public static final int REPLICAS = 3;
     private static final int RACKS = 3;
     private static final int NODES_MAX = 5;
     private static final int JOINS_MAX = 2;
 
-    final Simulation simulation;
-    final SimulatedNetwork network;
-    final List<DataNode> nodes = new ArrayList<>();
+    public final Simulation simulation;
+    public final SimulatedNetwork network;
+    public final List<DataNode> nodes = new ArrayList<>();
     final VoteAmbush ambush;
-    final AgreedCluster agreed;
-    final AgreedSchema schema;
+    public final AgreedCluster agreed;
+    public final AgreedSchema schema;
     private final TreeMap<Endpoint, DataNode> byEndpoint = new TreeMap<>();
     private final SyncMode syncMode;
     private final long flushMillis;
@@ -73,12 +73,12 @@ final class DataCluster {
     private int unsent;
     private Runnable onSent = () -> {};
 
-    DataCluster(Simulation simulation, SyncMode syncMode, List<String> tables) {
+    public DataCluster(Simulation simulation, SyncMode syncMode, List<String> tables) {
         this(simulation, syncMode, tables, false);
     }
 
     /// @param mayHaveOneReplica whether there may be no second one that has what the first one loses
-    DataCluster(
+    public DataCluster(
             Simulation simulation,
             SyncMode syncMode,
             List<String> tables,
@@ -121,11 +121,11 @@ final class DataCluster {
     }
 
     /// Whether each row is on one node alone.
-    boolean hasOneReplica() {
+    public boolean hasOneReplica() {
         return hasOneReplica;
     }
 
-    boolean hasTwoDatacenters() {
+    public boolean hasTwoDatacenters() {
         return hasTwoDatacenters;
     }
 
@@ -135,7 +135,7 @@ final class DataCluster {
     }
 
     /// A node that is not in the cluster yet, and knows how far that is.
-    DataNode add() {
+    public DataNode add() {
         int index = byEndpoint.size();
         String datacenter = hasTwoDatacenters && index > 0 ? "dc1" : "dc0";
         DataNode node = new DataNode(this, index, new Location(datacenter, "rack" + index % RACKS));
@@ -156,17 +156,17 @@ final class DataCluster {
         hasLostRows = true;
     }
 
-    boolean hasLostRows() {
+    public boolean hasLostRows() {
         return hasLostRows;
     }
 
     /// A node is gone for good.
-    void remove(DataNode node) {
+    public void remove(DataNode node) {
         nodes.remove(node);
     }
 
     /// Whether a node is there, be it that it does not run at the moment.
-    boolean has(DataNode node) {
+    public boolean has(DataNode node) {
         return nodes.contains(node);
     }
 
@@ -215,7 +215,7 @@ final class DataCluster {
     }
 
     /// Whether a replica gets later what it has not taken; else replicas differ until they are read.
-    boolean keepsHints() {
+    public boolean keepsHints() {
         return keepsHints;
     }
 
@@ -263,7 +263,7 @@ final class DataCluster {
     }
 
     /// Those that have a partition, by its key.
-    List<DataNode> replicas(int partition) {
+    public List<DataNode> replicas(int partition) {
         byte[] key = ByteBuffer.allocate(Integer.BYTES).putInt(0, partition).array();
         KeyspaceSchema keyspace =
                 Objects.requireNonNull(agreed.latest().schema().keyspace(KEYSPACE));
@@ -275,7 +275,7 @@ final class DataCluster {
         return found;
     }
 
-    DataNode anyNode() {
+    public DataNode anyNode() {
         return nodes.get(simulation.random.nextInt(nodes.size()));
     }
 
@@ -289,7 +289,7 @@ final class DataCluster {
     }
 
     /// Does something when a node has sent so many messages, not counting gossip and clock probes.
-    void onceSent(DataNode node, int messages, Runnable action) {
+    public void onceSent(DataNode node, int messages, Runnable action) {
         watched = node;
         unsent = messages;
         onSent = action;
@@ -307,7 +307,7 @@ final class DataCluster {
     }
 
     /// Has a client ask any node that runs.
-    void ask(Query query, Reply reply) {
+    public void ask(Query query, Reply reply) {
         List<DataNode> running =
                 nodes.stream().filter(node -> node.isServing() && node != avoided).toList();
         if (running.isEmpty()) {
@@ -317,7 +317,7 @@ final class DataCluster {
         ask(running.get(simulation.random.nextInt(running.size())), query, reply);
     }
 
-    void ask(DataNode node, Query query, Reply reply) {
+    public void ask(DataNode node, Query query, Reply reply) {
         int number = ++requests;
         simulation.after(
                 latencyNanos(),
@@ -374,12 +374,12 @@ final class DataCluster {
     }
 
     /// How often a replica never hears of a write, so that each has others than the next.
-    void setLostWrites(double rate) {
+    public void setLostWrites(double rate) {
         lostWrites = rate;
     }
 
     /// Larger messages are not sent.
-    void setMessageBytesMax(int bytes) {
+    public void setMessageBytesMax(int bytes) {
         messageBytesMax = bytes;
     }
 
@@ -395,7 +395,7 @@ final class DataCluster {
     }
 
     /// Has a node answer questions about rows and ballots with bytes that mean nothing.
-    void setGarbling(DataNode node) {
+    public void setGarbling(DataNode node) {
         garbling = node;
     }
 
@@ -410,7 +410,7 @@ final class DataCluster {
     }
 
     /// Whether all run and see each other.
-    boolean isWhole() {
+    public boolean isWhole() {
         for (DataNode node : nodes) {
             NodeProcess process = node.process();
             if (process == null || !nodes.stream().allMatch(process::sees)) {
@@ -421,7 +421,7 @@ final class DataCluster {
     }
 
     /// Lets time pass until something holds.
-    void await(String what, long secondsMax, BooleanSupplier done) {
+    public void await(String what, long secondsMax, BooleanSupplier done) {
         for (int i = 0; i < 4 * secondsMax; i++) {
             if (done.getAsBoolean()) {
                 return;

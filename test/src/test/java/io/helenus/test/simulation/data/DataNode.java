@@ -18,19 +18,19 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// What there is of a node whether it runs or not: its disk, its clock, and who it is.
-final class DataNode {
+public final class DataNode {
     static final long EPOCH_MICROS = 1_767_225_600_000_000L; // 2026
     private static final long SKEW_MICROS_MAX = 400_000;
     private static final int PORT = 7000;
     private static final int CLIENT_PORT = 9042;
     private static final int TOKENS = 2;
 
-    final int index;
-    final Endpoint endpoint;
-    final CrashingDisk disk;
+    public final int index;
+    public final Endpoint endpoint;
+    public final CrashingDisk disk;
 
     /// The newest internode version that its next process offers; a scenario lowers it to model an older release.
-    int messagingVersion = MessagingVersion.CURRENT;
+    public int messagingVersion = MessagingVersion.CURRENT;
 
     private final ClusterNode registration;
     private final DataCluster cluster;
@@ -64,15 +64,15 @@ final class DataNode {
     }
 
     /// Sets its clock to differ from the true time by so much.
-    void setClock(long offsetMicros) {
+    public void setClock(long offsetMicros) {
         skewMicros = offsetMicros;
     }
 
-    long wallMicros() {
+    public long wallMicros() {
         return EPOCH_MICROS + simulation.nowNanos() / 1_000 + skewMicros;
     }
 
-    UUID hostId() {
+    public UUID hostId() {
         return registration.hostId();
     }
 
@@ -81,20 +81,20 @@ final class DataNode {
         return registration;
     }
 
-    Location location() {
+    public Location location() {
         return registration.location();
     }
 
     /// How far it has followed what nodes agree on, which it keeps.
-    ClusterState state() {
+    public ClusterState state() {
         return Objects.requireNonNull(state);
     }
 
-    Schema schema() {
+    public Schema schema() {
         return state().schema();
     }
 
-    void follow(ClusterState next) {
+    public void follow(ClusterState next) {
         ClusterState before = state;
         if (before != null && next.epoch() <= before.epoch()) {
             return;
@@ -105,7 +105,7 @@ final class DataNode {
         }
     }
 
-    void start() {
+    public void start() {
         if (process != null || !cluster.has(this)) {
             return;
         }
@@ -132,7 +132,7 @@ final class DataNode {
     /// The process ends where it is.
     ///
     /// @param losesPower so that what was not forced may be gone
-    void kill(boolean losesPower) {
+    public void kill(boolean losesPower) {
         NodeProcess ended = process;
         if (ended == null) {
             return;
@@ -150,14 +150,14 @@ final class DataNode {
         ended.ended();
     }
 
-    void pause(long nanos) {
+    public void pause(long nanos) {
         if (process != null) {
             simulation.say(() -> "%s stands still for %d ms".formatted(this, nanos / MILLI));
             process.pause(nanos);
         }
     }
 
-    @Nullable NodeProcess process() {
+    public @Nullable NodeProcess process() {
         return process;
     }
 
@@ -166,7 +166,7 @@ final class DataNode {
     }
 
     /// Whether clients can ask it.
-    boolean isServing() {
+    public boolean isServing() {
         return process != null && process.isServing();
     }
 

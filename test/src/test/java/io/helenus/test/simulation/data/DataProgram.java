@@ -32,7 +32,7 @@ final class DataProgram {
     private long seeds = 200;
     private @Nullable Path file;
     private @Nullable String mistake;
-    private StoryKind kind = StoryKind.ALL;
+    private ScenarioKind kind = ScenarioKind.ALL;
 
     private DataProgram(List<String> arguments) {
         for (int i = 0; i < arguments.size(); i += 2) {
@@ -53,14 +53,14 @@ final class DataProgram {
         }
     }
 
-    private static StoryKind kind(String name) {
-        for (StoryKind kind : StoryKind.values()) {
+    private static ScenarioKind kind(String name) {
+        for (ScenarioKind kind : ScenarioKind.values()) {
             if (kind.name().equalsIgnoreCase(name)) {
                 return kind;
             }
         }
         throw new IllegalArgumentException(
-                "--kind is one of %s, not ".formatted(List.of(StoryKind.values())) + name);
+                "--kind is one of %s, not ".formatted(List.of(ScenarioKind.values())) + name);
     }
 
     private static long number(String option, String value) {
@@ -80,10 +80,10 @@ final class DataProgram {
 
     private boolean find(String words) throws IOException {
         boolean areFound = true;
-        for (PlantedMistake each : PlantedMistake.all()) {
+        for (InjectedBug each : InjectedBug.all()) {
             if (each.name().contains(words)) {
                 long start = System.nanoTime();
-                String found = Mistaken.find(each, firstSeed);
+                String found = BugInjector.find(each, firstSeed);
                 areFound &= found != null;
                 System.out.printf(
                         "%s: %s, %d ms%n",
@@ -103,7 +103,7 @@ final class DataProgram {
     }
 
     private static boolean tell(long seed) {
-        DataStory story = new DataStory(seed, true);
+        DataScenario story = new DataScenario(seed, true);
         boolean isGood = false;
         String end;
         try {
@@ -122,7 +122,7 @@ final class DataProgram {
         if (notes != null && Files.exists(notes)) {
             firstSeed = number(notes.toString(), Files.readString(notes).strip()) + 1;
         }
-        DataStories stories = new DataStories(kind);
+        DataScenarios stories = new DataScenarios(kind);
         long last = firstSeed + seeds - 1;
         try {
             for (long from = firstSeed; from <= last; from += REPORT_EVERY) {

@@ -37,7 +37,7 @@ final class DataSimulationTest {
 
     @Test
     void clientsFindWhatTheyWereTold() {
-        DataStories stories = new DataStories(StoryKind.ALL);
+        DataScenarios stories = new DataScenarios(ScenarioKind.ALL);
         stories.run(FIRST_SEED, SEEDS, _ -> {});
         System.out.printf("data: from seed %d on: %s%n", FIRST_SEED, stories);
     }
@@ -47,13 +47,13 @@ final class DataSimulationTest {
     void aFreshStoryEndsWellToo() {
         long seed = System.nanoTime();
         System.out.println("data: fresh seed " + seed);
-        new DataStories(StoryKind.ALL).run(seed, 1, _ -> {});
+        new DataScenarios(ScenarioKind.ALL).run(seed, 1, _ -> {});
     }
 
     @Test
     @Tag("ci")
     void anAnswerThatCountsTwiceIsFound() throws IOException {
-        for (PlantedMistake each : PlantedMistake.all()) {
+        for (InjectedBug each : InjectedBug.all()) {
             if (each.name().equals("the answer of a replica counts twice")) {
                 aPlantedMistakeIsFound(each);
             }
@@ -63,19 +63,19 @@ final class DataSimulationTest {
     /// The engine's source may have changed.
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aMistakeHasItsPlace(PlantedMistake mistake) throws IOException {
-        assertThat(mistake.source(Mistaken.root())).contains(mistake.wrong());
+    void aMistakeHasItsPlace(InjectedBug mistake) throws IOException {
+        assertThat(mistake.source(BugInjector.root())).contains(mistake.wrong());
     }
 
-    static Stream<PlantedMistake> mistakes() {
-        return PlantedMistake.all().stream();
+    static Stream<InjectedBug> mistakes() {
+        return InjectedBug.all().stream();
     }
 
     @Tag("thorough")
     @ParameterizedTest
     @MethodSource("mistakes")
-    void aPlantedMistakeIsFound(PlantedMistake mistake) throws IOException {
-        String found = Mistaken.find(mistake, 1);
+    void aPlantedMistakeIsFound(InjectedBug mistake) throws IOException {
+        String found = BugInjector.find(mistake, 1);
         assertThat(found).as("with %d seeds", mistake.seedsMax()).isNotNull();
         System.out.printf("data: %s: %s%n", mistake, found);
     }
@@ -83,9 +83,9 @@ final class DataSimulationTest {
     @Test
     void theSameSeedGivesTheSameMessages() {
         for (long seed = 1; seed <= 3; seed++) {
-            long first = new DataStory(seed, false).run();
-            long second = new DataStory(seed, true).run();
-            long other = new DataStory(seed + 1, false).run();
+            long first = new DataScenario(seed, false).run();
+            long second = new DataScenario(seed, true).run();
+            long other = new DataScenario(seed + 1, false).run();
             assertThat(second).as("trace hash of seed %d", seed).isEqualTo(first);
             assertThat(other).isNotEqualTo(first);
         }

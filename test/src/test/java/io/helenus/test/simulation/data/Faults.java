@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What befalls the nodes of a story. Each story has kinds of its own, so that some faults meet requests which others
 /// would have ended before.
-final class Faults {
+public final class Faults {
     private static final Weather UNSTEADY = new Weather(0, 0, MILLI / 10, 25 * MILLI);
     private static final Weather BAD = new Weather(0.03, 0, MILLI / 10, 60 * MILLI);
     private static final int MESSAGES_MAX = 12;
@@ -42,7 +42,7 @@ final class Faults {
 
     /// @param forcesAll whether clients only do what is forced in any case
     /// @param losesWrites whether replicas often do not hear of a write
-    Faults(DataCluster cluster, boolean forcesAll, boolean losesWrites) {
+    public Faults(DataCluster cluster, boolean forcesAll, boolean losesWrites) {
         this.losesWrites = losesWrites;
         this.cluster = cluster;
         simulation = cluster.simulation;
@@ -86,14 +86,14 @@ final class Faults {
     }
 
     /// Whether all that a replica has not taken is kept for it, however processes ended.
-    boolean spareHints(Clients of) {
+    public boolean spareHints(Clients of) {
         return cluster.keepsHints()
                 && spareDisks
                 && (ends == Ends.NEVER || ends == Ends.IDLE && of.leadThemselves());
     }
 
     /// Whether a node may lose rows that others count on.
-    boolean damageFiles() {
+    public boolean damageFiles() {
         return damaged != null;
     }
 
@@ -101,7 +101,7 @@ final class Faults {
         return ends == Ends.OFTEN;
     }
 
-    void begin() {
+    public void begin() {
         if (ends == Ends.OFTEN && simulation.happens(0.7)) {
             cluster.network.setWeather(UNSTEADY);
         } else if (simulation.happens(0.3)) {
@@ -304,7 +304,7 @@ final class Faults {
     }
 
     /// All runs again, and reaches all.
-    void end() {
+    public void end() {
         round++;
         cluster.ambush.end();
         cluster.setAvoided(null);

@@ -11,11 +11,11 @@ import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.metadata.EpochPoll;
-import io.helenus.engine.coordinator.ClusterEpochs;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Verb;
-import io.helenus.engine.rebalance.AgreedReplicas;
+import io.helenus.engine.placement.ClusterEpochs;
+import io.helenus.engine.placement.PlacementUpdater;
 import io.helenus.gossip.Endpoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +33,11 @@ final class FollowedCluster implements ClusterEpochs, ClusterMetadata {
 
     private final NodeProcess process;
     private final DataCluster cluster;
-    private final AgreedReplicas replicas;
+    private final PlacementUpdater replicas;
     private final List<Waiter> waiters = new ArrayList<>();
     private @Nullable Messenger messages;
 
-    FollowedCluster(NodeProcess process, DataCluster cluster, AgreedReplicas replicas) {
+    FollowedCluster(NodeProcess process, DataCluster cluster, PlacementUpdater replicas) {
         this.process = process;
         this.cluster = cluster;
         this.replicas = replicas;

@@ -10,7 +10,7 @@ import io.helenus.engine.compaction.Compactions.Task;
 import io.helenus.engine.compaction.OwnedTokens;
 import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.engine.compaction.TableCompaction;
-import io.helenus.engine.rebalance.OwnRanges;
+import io.helenus.engine.placement.OwnedRanges;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.StorageEngine;
@@ -58,7 +58,7 @@ final class NodeCompactions implements CompactionListener {
         if (keyspace == null || !keyspace.name().equals(DataCluster.KEYSPACE)) {
             return List.of(OwnedTokens.Range.ALL);
         }
-        return OwnRanges.of(state, keyspace, process.node.hostId()).stream()
+        return OwnedRanges.of(state, keyspace, process.node.hostId()).stream()
                 .map(range -> new OwnedTokens.Range(range.left(), range.right()))
                 .toList();
     }

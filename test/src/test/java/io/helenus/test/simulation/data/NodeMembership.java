@@ -8,9 +8,9 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.agreement.Outcome;
-import io.helenus.engine.rebalance.ChangeSteps;
-import io.helenus.engine.rebalance.FetchReport;
-import io.helenus.engine.rebalance.RowMovements;
+import io.helenus.engine.topology.RangeMovements;
+import io.helenus.engine.topology.StreamProgress;
+import io.helenus.engine.topology.TopologyChangeDriver;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Set;
@@ -27,8 +27,8 @@ final class NodeMembership {
 
     private final NodeProcess process;
     private final FollowedCluster cluster;
-    private final ChangeSteps steps;
-    private final RowMovements movements;
+    private final TopologyChangeDriver steps;
+    private final RangeMovements movements;
     private final Supplier<CompletionStage<Void>> farewell;
     private final Executor threads;
     private final Set<UUID> underWay = new HashSet<>(); // asked, never iterated
@@ -38,8 +38,8 @@ final class NodeMembership {
     NodeMembership(
             NodeProcess process,
             FollowedCluster cluster,
-            ChangeSteps steps,
-            RowMovements movements,
+            TopologyChangeDriver steps,
+            RangeMovements movements,
             Supplier<CompletionStage<Void>> farewell,
             Executor threads) {
         this.process = process;
@@ -99,7 +99,7 @@ final class NodeMembership {
         }
     }
 
-    private final class Work implements ChangeSteps.Mover {
+    private final class Work implements TopologyChangeDriver.Mover {
         private final UUID hostId;
 
         Work(UUID hostId) {
@@ -112,7 +112,7 @@ final class NodeMembership {
             if (subject == null) {
                 throw new IOException("No rows can be moved for " + hostId);
             }
-            var _ = ChangeSteps.await(movements.move(state, subject));
+            var _ = TopologyChangeDriver.await(movements.move(state, subject));
         }
 
         @Override
@@ -120,14 +120,14 @@ final class NodeMembership {
             ClusterNode subject = state.node(hostId);
             boolean isLeaving = subject != null && subject.state() == NodeState.DEPARTED;
             if (isLeaving && hostId.equals(cluster.hostId())) {
-                var _ = ChangeSteps.await(farewell.get());
+                var _ = TopologyChangeDriver.await(farewell.get());
             }
         }
     }
 
     /// How far the rows are that it fetches, and why the last change has failed.
     String told() {
-        FetchReport report = movements.report();
+        StreamProgress report = movements.report();
         return (report == null ? "" : report.toString()) + (failure == null ? "" : failure);
     }
 }

@@ -4,6 +4,7 @@ import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.commitlog.LogAgent;
+import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
@@ -11,11 +12,8 @@ import io.helenus.engine.cluster.gossip.GenerationFile;
 import io.helenus.engine.cluster.gossip.GossipEnvironment;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.gossip.GossipService;
-import io.helenus.engine.coordinator.ClusterReplicas;
 import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.CoordinatorEnvironment;
-import io.helenus.engine.coordinator.MissedWrites;
-import io.helenus.engine.coordinator.clock.ClockGuard;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.hints.Hints;
 import io.helenus.engine.hints.HintsEnvironment;
 import io.helenus.engine.hints.HintsOptions;
@@ -24,16 +22,18 @@ import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.metadatalog.IssuedTimestamps;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metrics.NodeMetrics;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.PlacementUpdater;
 import io.helenus.engine.query.BatchLimits;
 import io.helenus.engine.query.QueryProcessor;
 import io.helenus.engine.query.select.ReadLimits;
-import io.helenus.engine.query.term.TimeUuids;
-import io.helenus.engine.rebalance.AgreedReplicas;
-import io.helenus.engine.rebalance.ChangeSteps;
-import io.helenus.engine.rebalance.Relocations;
-import io.helenus.engine.rebalance.RowMovements;
+import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.replica.HintSink;
 import io.helenus.engine.schema.describe.DescribeAnswer;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.topology.RangeMovements;
+import io.helenus.engine.topology.ReplicationChangeDriver;
+import io.helenus.engine.topology.TopologyChangeDriver;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.ClusterIdentity;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
@@ -57,7 +57,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A node's process, until it ends: the parts of the product that a node is made of, with the clock, the disk, the
 /// network and the threads of the simulation. Put together as `engine.node` does it.
-final class NodeProcess {
+public final class NodeProcess {
     static final Path METADATA = Path.of("/node/metadata");
     private static final Path HINTS = Path.of("/node/hints");
     private static final int PREPARED_MAX = 100;
@@ -84,7 +84,7 @@ final class NodeProcess {
     private @Nullable ClusterReplicas replicas;
     private @Nullable FollowedCluster followed;
     private @Nullable NodeMembership membership;
-    private @Nullable Relocations relocations;
+    private @Nullable ReplicationChangeDriver relocations;
     private @Nullable GossipService gossip;
 
     NodeProcess(DataCluster cluster, DataNode node, long clockNanos) {
@@ -158,11 +158,11 @@ final class NodeProcess {
     }
 
     /// Stalls the disk: the commit log neither syncs nor prepares segments, and replica reads that miss the cache wait.
-    void stallDisk() {
+    public void stallDisk() {
         isDiskStalled = true;
     }
 
-    void resumeDisk() {
+    public void resumeDisk() {
         isDiskStalled = false;
         stalled.forEach(task -> later(0, () -> onDisk(task)));
         stalled.clear();
@@ -233,7 +233,7 @@ final class NodeProcess {
         hints = handoff;
         ClusterReplicas placed = new ClusterReplicas(node.hostId(), node.location(), () -> null);
         replicas = placed;
-        FollowedCluster epochs = new FollowedCluster(this, cluster, new AgreedReplicas(placed));
+        FollowedCluster epochs = new FollowedCluster(this, cluster, new PlacementUpdater(placed));
         followed = epochs;
         Catalog catalog = new Catalog(node, storage.engine(), placed);
         Coordinator coordinator =
@@ -297,8 +297,8 @@ final class NodeProcess {
         }
     }
 
-    private MissedWrites keeping(Hints handoff) {
-        return new MissedWrites() {
+    private HintSink keeping(Hints handoff) {
+        return new HintSink() {
             @Override
             public boolean keep(
                     UUID host,
@@ -354,14 +354,14 @@ final class NodeProcess {
         gossip = service;
         coordinator.connect(messages);
         epochs.connect(messages);
-        RowMovements movements =
-                new RowMovements(
+        RangeMovements movements =
+                new RangeMovements(
                         epochs, coordinator.sync(), threads, this::later, this::nanoTime, 0);
         movements.connect(messages, service::isUp);
-        ChangeSteps steps =
-                new ChangeSteps(epochs, this::later, this::nanoTime, cluster.timeouts());
-        Relocations relocating =
-                new Relocations(
+        TopologyChangeDriver steps =
+                new TopologyChangeDriver(epochs, this::later, this::nanoTime, cluster.timeouts());
+        ReplicationChangeDriver relocating =
+                new ReplicationChangeDriver(
                         epochs, steps, threads, this::later, movements.repair(), service::isUp);
         relocations = relocating;
         relocating.changed(node.state());
@@ -464,7 +464,7 @@ final class NodeProcess {
     }
 
     /// Takes a node out of the cluster, this one or one that is dead.
-    void leave(UUID hostId) {
+    public void leave(UUID hostId) {
         requireMembership().leave(hostId);
     }
 
@@ -513,11 +513,11 @@ final class NodeProcess {
         });
     }
 
-    Coordinator coordinator() {
+    public Coordinator coordinator() {
         return Objects.requireNonNull(started);
     }
 
-    ClientPort clients() {
+    public ClientPort clients() {
         if (clients == null) {
             throw new IllegalStateException(node + " has not started");
         }
@@ -525,14 +525,14 @@ final class NodeProcess {
     }
 
     /// What requests wait for.
-    String waiting() {
+    public String waiting() {
         return threads.told()
                 + (membership == null ? "" : membership.told())
                 + (hints == null ? "" : hints.pending());
     }
 
     /// Whether it sees a node up.
-    boolean sees(DataNode other) {
+    public boolean sees(DataNode other) {
         return sees(other.endpoint);
     }
 
@@ -541,23 +541,23 @@ final class NodeProcess {
     }
 
     /// What a replica does not take stays away from it.
-    void keepNoHints() {
+    public void keepNoHints() {
         if (hints != null) {
             hints.rules().setEnabled(false);
         }
     }
 
     /// Hints are stored, but not replayed.
-    void pauseHints() {
+    public void pauseHints() {
         Objects.requireNonNull(hints).pause();
     }
 
     /// Whether it keeps writes for nobody.
-    boolean hasNoHints() {
+    public boolean hasNoHints() {
         return hints != null && hints.pending().isEmpty();
     }
 
-    NodeStorage storage() {
+    public NodeStorage storage() {
         return storage;
     }
 }

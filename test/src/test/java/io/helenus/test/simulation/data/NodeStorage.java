@@ -30,8 +30,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// The tables of a process with their commit log, on the disk of its node.
-final class NodeStorage implements StorageListener {
-    static final Path DATA = Path.of("/node/data");
+public final class NodeStorage implements StorageListener {
+    public static final Path DATA = Path.of("/node/data");
     private static final Path LOG = Path.of("/node/commitlog");
     private static final int MEMTABLE_BYTES = 8 << 20;
     private static final int SCAN_BYTES = 1 << 20;
@@ -61,7 +61,7 @@ final class NodeStorage implements StorageListener {
         compactions = new NodeCompactions(process, engine);
     }
 
-    StorageEngine engine() {
+    public StorageEngine engine() {
         return engine;
     }
 
@@ -173,7 +173,7 @@ final class NodeStorage implements StorageListener {
     }
 
     /// Takes files that are not sound out of their tables.
-    void giveUpDamaged() {
+    public void giveUpDamaged() {
         for (TableStore table : engine.tables()) {
             for (SSTable file : table.sstables()) {
                 try {

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Has nodes join the cluster and leave it while it works, removes some that are dead, one after the other, and has nodes
 /// throw away what they do not own any more.
-final class Operator {
+public final class Operator {
     private static final long LOOK_NANOS = SECOND / 2;
     private static final long PAUSE_NANOS_MAX = 3 * SECOND;
 
@@ -28,22 +28,22 @@ final class Operator {
     private boolean isComing;
     private boolean isStopped;
 
-    Operator(DataCluster cluster) {
+    public Operator(DataCluster cluster) {
         this.cluster = cluster;
         simulation = cluster.simulation;
     }
 
-    void begin() {
+    public void begin() {
         isStopped = false;
         simulation.after(simulation.spread(MILLI, PAUSE_NANOS_MAX), this::next);
     }
 
     /// Ends what is begun, and begins nothing more.
-    void stop() {
+    public void stop() {
         isStopped = true;
     }
 
-    boolean isIdle() {
+    public boolean isIdle() {
         return subject == null;
     }
 
@@ -143,17 +143,17 @@ final class Operator {
     }
 
     /// A cluster in one data centre, with replication factor 3, that a test operates step by step.
-    static final class Script {
+    public static final class Script {
         static final String INSERT = "INSERT INTO halves (k, v) VALUES (?, ?)";
-        static final String SELECT = "SELECT v FROM halves WHERE k = ?";
+        public static final String SELECT = "SELECT v FROM halves WHERE k = ?";
 
-        final DataCluster cluster;
-        final QuietReader client;
+        public final DataCluster cluster;
+        public final QuietReader client;
 
         /// Starts the first cluster from a seed on that has the given size and keeps hints.
         ///
         /// @param statements that extend the schema, which has the table `halves`
-        Script(long seed, int nodes, String... statements) {
+        public Script(long seed, int nodes, String... statements) {
             cluster = find(seed * 1_000, nodes);
             client = new QuietReader(cluster);
             for (String statement : statements) {
@@ -179,22 +179,22 @@ final class Operator {
             }
         }
 
-        static NodeProcess process(DataNode node) {
+        public static NodeProcess process(DataNode node) {
             return Objects.requireNonNull(node.process());
         }
 
-        DataNode node(int index) {
+        public DataNode node(int index) {
             return cluster.nodes.get(index);
         }
 
-        void startAll() {
+        public void startAll() {
             cluster.nodes.forEach(DataNode::start);
             cluster.simulation.runFor(3 * SECOND); // until all have noticed the restarts
             cluster.await("all nodes see each other", 60, cluster::isWhole);
         }
 
         /// Kills a node and waits until the others see it down.
-        void stop(DataNode node) {
+        public void stop(DataNode node) {
             node.kill(false);
             cluster.await(
                     node + " is seen down",
@@ -205,11 +205,11 @@ final class Operator {
                                             each -> each.isRunning() && process(each).sees(node)));
         }
 
-        void disableHints() {
+        public void disableHints() {
             cluster.nodes.forEach(node -> process(node).keepNoHints());
         }
 
-        void flushAll() {
+        public void flushAll() {
             for (DataNode node : cluster.nodes) {
                 var _ = process(node).storage().engine().flushAll();
             }
@@ -217,14 +217,14 @@ final class Operator {
         }
 
         /// Writes the rows from 0 on, each with its key as its value.
-        void insert(DataNode coordinator, ConsistencyLevel level, int rows) {
+        public void insert(DataNode coordinator, ConsistencyLevel level, int rows) {
             for (int k = 0; k < rows; k++) {
                 client.read(coordinator, Query.of(level, INSERT, k, k));
             }
         }
 
         /// Runs an LWT that its replicas accept, and whose commit no other node receives.
-        void acceptWithoutCommit(DataNode coordinator, String table, int key) {
+        public void acceptWithoutCommit(DataNode coordinator, String table, int key) {
             cluster.setLostWrites(1);
             String insert = "INSERT INTO %s (k, v) VALUES (?, ?) IF NOT EXISTS".formatted(table);
             CqlException failure =
@@ -238,31 +238,31 @@ final class Operator {
         }
 
         /// Whether a read through a node finds a row; at ONE a replica reads its own copy.
-        boolean finds(DataNode node, ConsistencyLevel level, int key) {
+        public boolean finds(DataNode node, ConsistencyLevel level, int key) {
             return !client.read(node, Query.of(level, SELECT, key)).rows().isEmpty();
         }
 
-        DataNode beginBootstrap() {
+        public DataNode beginBootstrap() {
             DataNode node = cluster.add();
             node.follow(cluster.agreed.latest());
             node.start();
             return node;
         }
 
-        void beginRemovenode(DataNode node) {
+        public void beginRemovenode(DataNode node) {
             stop(node);
             cluster.lose(node);
             process(node(0)).leave(node.hostId());
         }
 
-        void beginAlter(int factor) {
+        public void beginAlter(int factor) {
             cluster.schema.apply(
                     "ALTER KEYSPACE k WITH replication = {'class': 'NetworkTopologyStrategy', 'dc0': %d}"
                             .formatted(factor));
         }
 
         /// Waits for the end of what was begun; a node that has left is stopped.
-        void awaitMovement() {
+        public void awaitMovement() {
             cluster.simulation.runFor(SECOND);
             cluster.await(
                     "the range movement has ended",

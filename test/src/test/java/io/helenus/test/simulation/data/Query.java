@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 /// @param timestamp of a write, in microseconds; [Request#NO_TIMESTAMP] for the node's own
 /// @param pageSize 0 for no pages
 /// @param page where to go on; null for the first one
-@SuppressWarnings("ArrayRecordComponent") // nobody compares queries
+@SuppressWarnings("ArrayRecordComponent")
+public // nobody compares queries
 record Query(
         String text,
         int[] values,
@@ -17,15 +18,15 @@ record Query(
         long timestamp,
         int pageSize,
         byte @Nullable [] page) {
-    static Query of(ConsistencyLevel level, String text, int... values) {
+    public static Query of(ConsistencyLevel level, String text, int... values) {
         return new Query(text, values, level, Request.NO_TIMESTAMP, 0, null);
     }
 
-    Query at(long micros) {
+    public Query at(long micros) {
         return new Query(text, values, level, micros, pageSize, page);
     }
 
-    Query page(int size, byte @Nullable [] from) {
+    public Query page(int size, byte @Nullable [] from) {
         return new Query(text, values, level, timestamp, size, from);
     }
 

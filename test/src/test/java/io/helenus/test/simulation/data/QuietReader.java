@@ -10,23 +10,23 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Reads when all is quiet, when every read has to succeed.
-final class QuietReader {
+public final class QuietReader {
     private static final int SECONDS_MAX = 10;
 
     private final DataCluster cluster;
     private final Simulation simulation;
 
-    QuietReader(DataCluster cluster) {
+    public QuietReader(DataCluster cluster) {
         this.cluster = cluster;
         simulation = cluster.simulation;
     }
 
     /// Through any node.
-    Answer read(Query query) {
+    public Answer read(Query query) {
         return read(cluster.anyNode(), query);
     }
 
-    Answer read(DataNode node, Query query) {
+    public Answer read(DataNode node, Query query) {
         Waiting waiting = new Waiting(query);
         cluster.ask(node, query, waiting);
         boolean _ = simulation.runUntil(() -> waiting.answer != null, SECONDS_MAX * SECOND);
@@ -38,7 +38,7 @@ final class QuietReader {
     }
 
     /// Of a request that has to fail.
-    CqlException failure(DataNode node, Query query) {
+    public CqlException failure(DataNode node, Query query) {
         List<CqlException> failures = new ArrayList<>();
         cluster.ask(
                 node,
@@ -91,7 +91,7 @@ final class QuietReader {
     }
 
     /// Has each replica of some partitions tell what it has by itself, and compares.
-    void requireEqualReplicas(String select, int partitions, String when) {
+    public void requireEqualReplicas(String select, int partitions, String when) {
         for (int p = 0; p < partitions; p++) {
             String first = null;
             DataNode firstNode = null;

@@ -56,7 +56,7 @@ final class RegisterClients extends Clients {
     }
 
     @Override
-    void act() {
+    public void act() {
         int p = simulation.happens(0.8) ? 0 : 1; // so that they often meet
         if (simulation.happens(0.7)) {
             change(p, known[p], ++lastValue);
@@ -144,12 +144,12 @@ final class RegisterClients extends Clients {
     }
 
     @Override
-    void requireEqualReplicas(QuietReader quiet, String when) {
+    public void requireEqualReplicas(QuietReader quiet, String when) {
         quiet.requireEqualReplicas(SELECT, REGISTERS, when);
     }
 
     @Override
-    void checkEnd(QuietReader quiet) {
+    public void checkEnd(QuietReader quiet) {
         for (int p = 0; p < REGISTERS; p++) {
             Query query = Query.of(SERIAL, SELECT, p);
             int last = (int) quiet.read(query).rows().getFirst()[0];

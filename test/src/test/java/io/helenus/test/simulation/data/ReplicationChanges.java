@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// An operator has the rows of the keyspace on more nodes, on fewer or on others, while clients work.
-final class ReplicationChanges {
+public final class ReplicationChanges {
     private static final long PAUSE_NANOS_MAX = 4 * SECOND;
 
     private final DataCluster cluster;
@@ -29,7 +29,7 @@ final class ReplicationChanges {
     }
 
     /// @param operator who has nodes come and go meanwhile, if anybody has
-    ReplicationChanges(DataCluster cluster, @Nullable Operator operator) {
+    public ReplicationChanges(DataCluster cluster, @Nullable Operator operator) {
         this.operator = operator;
         this.cluster = cluster;
         simulation = cluster.simulation;
@@ -43,18 +43,18 @@ final class ReplicationChanges {
         present = choices.getFirst();
     }
 
-    void begin() {
+    public void begin() {
         isStopped = false;
         next();
     }
 
     /// Begins nothing more.
-    void stop() {
+    public void stop() {
         isStopped = true;
     }
 
     /// Whether all rows are where they are wanted.
-    boolean areDone() {
+    public boolean areDone() {
         return cluster.agreed.latest().relocations().isEmpty();
     }
 

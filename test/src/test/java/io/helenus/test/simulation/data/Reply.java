@@ -3,7 +3,7 @@ package io.helenus.test.simulation.data;
 import io.helenus.engine.error.CqlException;
 
 /// Hears once what has become of a request.
-interface Reply {
+public interface Reply {
     void answered(Answer answer);
 
     void failed(CqlException why);

@@ -65,7 +65,7 @@ final class RowClients extends Clients {
     }
 
     @Override
-    void act() {
+    public void act() {
         if (changes > 0 && simulation.happens(changes)) {
             alter();
         }
@@ -362,12 +362,12 @@ final class RowClients extends Clients {
     }
 
     @Override
-    void requireEqualReplicas(QuietReader reader, String when) {
+    public void requireEqualReplicas(QuietReader reader, String when) {
         reader.requireEqualReplicas("SELECT c, v FROM rows WHERE p = ?", partitions, when);
     }
 
     @Override
-    void checkEnd(QuietReader reader) {
+    public void checkEnd(QuietReader reader) {
         for (int p = 0; p < partitions; p++) {
             Query query = Query.of(ALL, "SELECT c, v FROM rows WHERE p = ?", p);
             long[] least = new long[ROWS];

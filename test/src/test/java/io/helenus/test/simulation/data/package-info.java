@@ -5,7 +5,7 @@
 ///
 /// | class                | what it is                                                                      |
 /// |----------------------|---------------------------------------------------------------------------------|
-/// | `DataStory`          | what clients and fate do, and the quiet end                                     |
+/// | `DataScenario`          | what clients and fate do, and the quiet end                                     |
 /// | `DataCluster`        | the nodes of a story, where rows belong, who can reach whom                     |
 /// | `DataNode`           | what survives a process: disk, clock, host id                                   |
 /// | `NodeProcess`        | a node until it ends: its parts, put together as `engine.node` does it          |
@@ -30,8 +30,8 @@
 /// | `CounterClients`     | add to counters                                                                 |
 /// | `BatchClients`       | write to several partitions in logged batches                                   |
 /// | `QuietReader`        | reads in the end, and compares replicas                                         |
-/// | `DataStories`        | many stories, of a `StoryKind`                                                  |
-/// | `PlantedMistake`     | mistakes that have to be found; `Mistaken` compiles them in                     |
+/// | `DataScenarios`        | many stories, of a `ScenarioKind`                                                  |
+/// | `InjectedBug`     | mistakes that have to be found; `BugInjector` compiles them in                     |
 ///
 /// # What must hold
 ///
@@ -62,7 +62,7 @@
 ///
 /// A seed decides what befalls a story. Two kinds go by the seed itself, so that they leave other stories as they are: with
 /// each eighth the keyspace is replicated in other ways, and with each eighth replicas do not hear of one write in three.
-/// `--kind` tells only stories of one kind (`StoryKind`).
+/// `--kind` tells only stories of one kind (`ScenarioKind`).
 ///
 /// # Planted mistakes
 ///

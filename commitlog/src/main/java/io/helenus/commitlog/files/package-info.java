@@ -1,0 +1,6 @@
+/// The file operations that the commit log needs, as interfaces, so that tests and simulations can inject a failing
+/// disk; `NioLogFiles` is the real one. Called by the log's agents and by replay.
+@NullMarked
+package io.helenus.commitlog.files;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,120 @@
+package io.helenus.engine.admin.service;
+
+import io.helenus.engine.admin.AdminException;
+import io.helenus.engine.admin.ViewCheckRoutes;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.node.NodeCatalog;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewSchema;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.view.check.ViewCheck;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Compares materialized views with their tables, each time on a thread of its own. Any thread.
+public final class ViewCheckService implements ViewCheckRoutes.Checks {
+    private static final Logger LOG = LoggerFactory.getLogger(ViewCheckService.class);
+
+    private final Coordinator coordinator;
+    private final NodeCatalog tables;
+    private final Supplier<Schema> schema;
+    private final LongSupplier wallMicros;
+    private final Map<UUID, TableSchema> toClean = new ConcurrentHashMap<>();
+
+    public ViewCheckService(
+            Coordinator coordinator,
+            NodeCatalog tables,
+            Supplier<Schema> schema,
+            LongSupplier wallMicros) {
+        this.coordinator = coordinator;
+        this.tables = tables;
+        this.schema = schema;
+        this.wallMicros = wallMicros;
+    }
+
+    @Override
+    public CompletionStage<ViewCheck.Report> check(TableSchema view, boolean repairs) {
+        ViewCheck check = newCheck(view, ConsistencyLevel.QUORUM);
+        CompletableFuture<ViewCheck.Report> end = new CompletableFuture<>();
+        Runnable work =
+                () -> {
+                    try {
+                        boolean _ = end.complete(check.run(repairs));
+                    } catch (CqlException e) {
+                        boolean _ =
+                                end.completeExceptionally(
+                                        new AdminException(
+                                                AdminException.Reason.FAILED,
+                                                "The view was not compared to its end: "
+                                                        + e.getMessage()));
+                    } catch (RuntimeException e) {
+                        boolean _ = end.completeExceptionally(e);
+                    }
+                };
+        var _ = Thread.ofVirtual().name("helenus-view-check").start(work);
+        return end;
+    }
+
+    private ViewCheck newCheck(TableSchema view, ConsistencyLevel level) {
+        KeyspaceSchema keyspace = schema.get().keyspace(view.keyspace());
+        ViewSchema definition = view.view();
+        TableSchema base =
+                keyspace == null || definition == null
+                        ? null
+                        : keyspace.table(definition.baseName());
+        if (keyspace == null || base == null) {
+            throw AdminException.invalid("%s has just been dropped".formatted(view));
+        }
+        return new ViewCheck(
+                coordinator,
+                base,
+                view,
+                tables.stored(keyspace, base),
+                tables.stored(keyspace, view),
+                level,
+                wallMicros);
+    }
+
+    /// A table has rows that nobody has written here. Where one of them has replaced another, a view may still have a row
+    /// that followed from that.
+    public void imported(TableStore table) {
+        KeyspaceSchema keyspace = schema.get().keyspace(table.name().keyspace());
+        TableSchema base = keyspace == null ? null : keyspace.table(table.name().table());
+        if (keyspace == null || base == null) {
+            return;
+        }
+        for (TableSchema view : keyspace.viewsOf(base)) {
+            if (toClean.putIfAbsent(view.id(), view) == null) {
+                var _ = Thread.ofVirtual().name("helenus-view-check").start(() -> clean(view));
+            }
+        }
+    }
+
+    private void clean(TableSchema view) {
+        toClean.remove(view.id()); // what comes from now on is looked at by another one
+        try {
+            // An imported row may be on one replica only. A quorum could miss it, and its view row
+            // would be deleted.
+            long removed = newCheck(view, ConsistencyLevel.ALL).removeExtra().count();
+            if (removed > 0) {
+                LOG.info("{} rows of {} were replaced by imported ones", removed, view);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn(
+                    "Materialized view {} may have rows that imported ones have replaced: `helenus node viewcheck --repair` finds them",
+                    view,
+                    e);
+        }
+    }
+}

@@ -1,0 +1,51 @@
+package io.helenus.engine.coordinator.read;
+
+import io.helenus.sstable.model.RowKeys;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// Half-open range of positions within a partition.
+public final class PositionRange {
+    private final byte[] start;
+    private final byte[] end;
+
+    public PositionRange(byte[] start, byte[] end) {
+        this.start = start;
+        this.end = end;
+    }
+
+    /// All rows of a partition, but for the static one.
+    public static PositionRange rows() {
+        return new PositionRange(
+                new byte[] {RowKeys.BOUND_BEFORE}, new byte[] {RowKeys.BOUND_AFTER});
+    }
+
+    /// One row with its elements, whose keys begin with the row's.
+    public static PositionRange row(byte[] position) {
+        byte[] end = position.clone();
+        end[end.length - 1]++;
+        return new PositionRange(position, end);
+    }
+
+    /// Not to be changed.
+    public byte[] start() {
+        return start;
+    }
+
+    /// Not to be changed.
+    public byte[] end() {
+        return end;
+    }
+
+    /// What of it is at or after a position, or before it in reverse; null if there is nothing.
+    @Nullable PositionRange from(byte[] position, boolean reversed) {
+        byte[] first = start;
+        byte[] last = end;
+        if (reversed) {
+            last = Arrays.compareUnsigned(position, end) < 0 ? position : end;
+        } else {
+            first = Arrays.compareUnsigned(position, start) > 0 ? position : start;
+        }
+        return Arrays.compareUnsigned(first, last) < 0 ? new PositionRange(first, last) : null;
+    }
+}

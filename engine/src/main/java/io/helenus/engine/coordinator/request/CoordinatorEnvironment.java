@@ -1,0 +1,78 @@
+package io.helenus.engine.coordinator.request;
+
+import io.helenus.engine.clock.ClockGuard;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.placement.ClusterEpochs;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.placement.RequestTimeouts;
+import io.helenus.engine.replica.HintSink;
+import io.helenus.gossip.Location;
+import java.net.InetSocketAddress;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// What a coordinator works with beside storage.
+///
+/// @param self where other nodes reach this one: clients whose requests fail are told
+/// @param hostId of this node
+/// @param clock the wall clock
+/// @param nanoTime monotonic
+/// @param timer wakes requests that wait for others only so long
+/// @param random for any thread
+/// @param replicas where the rows of keyspaces are
+/// @param tables by id; null for one that this node does not have
+/// @param epochs how far this node has followed the cluster
+/// @param missed keeps writes for replicas that are away
+/// @param queued runs writes that had to wait for others; it may wait for disks and other
+///     nodes
+/// @param readers runs what others ask for where that has to wait for a disk
+public record CoordinatorEnvironment(
+        InetSocketAddress self,
+        UUID hostId,
+        ClockGuard clock,
+        LongSupplier nanoTime,
+        Timer timer,
+        RandomGenerator random,
+        ClusterReplicas replicas,
+        Function<UUID, @Nullable ReplicatedTable> tables,
+        ClusterEpochs epochs,
+        HintSink missed,
+        RequestTimeouts timeouts,
+        Executor queued,
+        Executor readers) {
+    /// Microseconds since 1970.
+    public LongSupplier wallMicros() {
+        return clock::micros;
+    }
+
+    /// Of a node that has no others.
+    ///
+    /// @param random for any thread
+    /// @param executor runs what may wait for a disk
+    public static CoordinatorEnvironment alone(
+            InetSocketAddress self,
+            UUID hostId,
+            LongSupplier wallMicros,
+            RandomGenerator random,
+            Executor executor) {
+        return new CoordinatorEnvironment(
+                self,
+                hostId,
+                ClockGuard.trusting(wallMicros),
+                () -> 1_000 * wallMicros.getAsLong(),
+                (_, action) -> executor.execute(action), // nobody waits
+                random,
+                new ClusterReplicas(hostId, new Location("dc1", "rack1"), () -> null),
+                _ -> null,
+                ClusterEpochs.NONE,
+                HintSink.NONE,
+                RequestTimeouts.DEFAULT,
+                executor,
+                executor);
+    }
+}

@@ -1,0 +1,295 @@
+package io.helenus.engine.coordinator.request;
+
+import io.helenus.engine.messaging.LogLimiter;
+import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.messaging.ResponseHandler;
+import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.placement.ClusterEpochs;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.placement.RequestTimeouts;
+import io.helenus.engine.replica.HintSink;
+import io.helenus.engine.replica.LocalQueryTask;
+import io.helenus.engine.replica.ReplicaAdmission;
+import io.helenus.engine.replica.ReplicaReader;
+import io.helenus.engine.replica.ReplicaWriter;
+import io.helenus.engine.replica.WriteOrigin;
+import io.helenus.engine.replica.protocol.ReadRequest;
+import io.helenus.engine.replica.protocol.StoreHintRequest;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.tracing.Trace;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// How this node asks others, and itself, to read and write. Any thread.
+public final class ReplicaClient {
+    private static final int MICROS = 1_000_000;
+    private static final int MICROS_PER_MILLI = 1_000;
+
+    /// An estimate of the heap that one range of a read takes.
+    private static final long RANGE_BYTES = 160;
+
+    private final ReplicaReader ranges;
+    private final ReplicaWriter writes;
+    private final ReplicaAdmission admission;
+    private final ClusterEpochs epochs;
+    private final HintSink missed;
+    private final RequestTimeouts timeouts;
+    private final ClientErrors failures;
+    private final LongSupplier wallMicros;
+    private final SpeculativeRetryTimer lateAnswers;
+    private final RandomGenerator random;
+    private final LogLimiter logged;
+    private volatile @Nullable Messenger messenger;
+
+    public ReplicaClient(
+            ReplicaReader ranges,
+            ReplicaWriter writes,
+            ReplicaAdmission admission,
+            ClusterEpochs epochs,
+            HintSink missed,
+            RequestTimeouts timeouts,
+            ClientErrors failures,
+            LongSupplier wallMicros,
+            SpeculativeRetryTimer lateAnswers,
+            RandomGenerator random) {
+        this.ranges = ranges;
+        this.writes = writes;
+        this.admission = admission;
+        this.epochs = epochs;
+        this.missed = missed;
+        this.timeouts = timeouts;
+        this.failures = failures;
+        this.wallMicros = wallMicros;
+        this.lateAnswers = lateAnswers;
+        this.random = random;
+        logged = new LogLimiter(lateAnswers::nanoTime);
+    }
+
+    /// From now on there are others.
+    public void connect(Messenger to) {
+        messenger = to;
+    }
+
+    private Messenger messenger() {
+        Messenger present = messenger;
+        if (present == null) {
+            throw new IllegalStateException("The node has not met others yet");
+        }
+        return present;
+    }
+
+    /// Whether other nodes have still to answer something.
+    public boolean areWaiting() {
+        Messenger present = messenger;
+        return present != null && present.pendingCount() > 0;
+    }
+
+    private void request(
+            Endpoint to,
+            Verb verb,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        Trace trace = Trace.current();
+        if (trace == null) {
+            messenger().request(to, verb, payload, timeoutNanos, handler);
+            return;
+        }
+        trace.add("Sending %s to /%s".formatted(verb, to));
+        messenger()
+                .request(
+                        to,
+                        Verb.TRACED,
+                        TracedRequest.question(verb, payload),
+                        timeoutNanos,
+                        new TracedRequest(trace, verb, trace.elapsedNanos(), handler));
+    }
+
+    public ClientErrors failures() {
+        return failures;
+    }
+
+    /// Whether it is time to log again what every request may meet.
+    public boolean mayLog(String subject) {
+        return logged.permits(subject);
+    }
+
+    public long nowSeconds() {
+        return wallMicros.getAsLong() / MICROS;
+    }
+
+    public long nowMillis() {
+        return wallMicros.getAsLong() / MICROS_PER_MILLI;
+    }
+
+    public SpeculativeRetryTimer lateAnswers() {
+        return lateAnswers;
+    }
+
+    public RequestTimeouts timeouts() {
+        return timeouts;
+    }
+
+    public ReplicaAdmission admission() {
+        return admission;
+    }
+
+    /// The metadata epoch of this node.
+    public long epoch() {
+        return epochs.epoch();
+    }
+
+    /// Reads from the local replica, with the same timeout as from another one.
+    public void readHere(ReadRequest question, ReplicaReader.Asker asker) {
+        readHere(question, admission.nanoTime() + timeoutNanos(question), asker);
+    }
+
+    /// @param asker gets a timeout as a [io.helenus.engine.replica.protocol.RequestDroppedException]
+    public void readHere(ReadRequest question, long deadlineNanos, ReplicaReader.Asker asker) {
+        admission.read(
+                new LocalQueryTask(
+                        admission,
+                        deadlineNanos,
+                        RANGE_BYTES * question.ranges().size(),
+                        task -> ranges.ask(question, task),
+                        asker));
+    }
+
+    /// How long replicas may take to answer.
+    public long timeoutNanos(ReadRequest question) {
+        boolean isScan = question.ranges().getFirst().isScan();
+        return (isScan ? timeouts.range() : timeouts.read()).toNanos();
+    }
+
+    public void read(
+            ReplicaNode from, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        request(from.endpoint(), Verb.READ, payload, timeoutNanos, handler);
+    }
+
+    /// Asks for the digest of what would be read.
+    public void digest(ReplicaNode from, ByteBuffer payload, ResponseHandler handler) {
+        long nanos = timeouts.range().toNanos();
+        messenger().request(from.endpoint(), Verb.READ_DIGEST, payload, nanos, handler);
+    }
+
+    /// How many bytes of rows replicas may answer at a time that others may lack, and are told at a time: so much that all of
+    /// it is one record of a commit log like that of this node, with whatever a record needs besides.
+    public int repairBytesMax() {
+        return writes.recordBytesMax() / 4;
+    }
+
+    public ReplicaWriter localWrites() {
+        return writes;
+    }
+
+    /// Writes a repair to the local replica, with the same timeout as to another one.
+    ///
+    /// @param payload see [io.helenus.engine.replica.protocol.WritePayload]
+    /// @param callback gets a timeout as a [io.helenus.engine.replica.protocol.RequestDroppedException]
+    public void writeHere(byte[] payload, WriteCallback callback) {
+        writes.admit(payload, WriteOrigin.REPAIR, callback);
+    }
+
+    public void write(
+            ReplicaNode to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        request(to.endpoint(), Verb.WRITE, payload, timeoutNanos, handler);
+    }
+
+    /// The same to several that are near each other and far from here, by way of one of them. That is
+    /// drawn for each write: else one that is silent would hold up all of them.
+    ///
+    /// @param to is put in another order
+    public void write(
+            List<Endpoint> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        Collections.swap(to, 0, random.nextInt(to.size()));
+        Trace trace = Trace.current();
+        if (trace == null) {
+            messenger().requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);
+            return;
+        }
+        trace.add("Sending WRITE to /%s by way of the first".formatted(to));
+        messenger()
+                .requestByWayOfFirst(
+                        to,
+                        Verb.TRACED,
+                        TracedRequest.question(Verb.WRITE, payload),
+                        timeoutNanos,
+                        new TracedRequest(trace, Verb.WRITE, trace.elapsedNanos(), handler));
+    }
+
+    /// Has a replica add to counters.
+    public void add(ReplicaNode leader, ByteWriter payload, ResponseHandler handler) {
+        request(
+                leader.endpoint(),
+                Verb.COUNTER,
+                ByteBuffer.wrap(payload.array(), 0, payload.length()),
+                timeouts.counterWrite().toNanos(),
+                handler);
+    }
+
+    /// Asks for a promise or a vote.
+    ///
+    /// @param payload see [io.helenus.engine.paxos.PaxosMessage]
+    public void askOfBallot(
+            ReplicaNode node, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        request(node.endpoint(), Verb.PAXOS, payload, timeoutNanos, handler);
+    }
+
+    /// Has a node keep a logged batch, or forget it.
+    ///
+    /// @param message see [io.helenus.engine.batchlog.BatchlogEntry]
+    public void log(ReplicaNode keeper, ByteBuffer message, ResponseHandler handler) {
+        long nanos = timeouts.write().toNanos();
+        request(keeper.endpoint(), Verb.BATCH_LOG, message, nanos, handler);
+    }
+
+    /// Has a node keep a write for a replica that is down.
+    ///
+    /// @param keeper perhaps this node
+    /// @param begunMillis when the write began
+    public void keepAt(
+            ReplicaNode keeper,
+            ReplicaNode replica,
+            byte[] payload,
+            long begunMillis,
+            int graceSeconds,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        byte[] question =
+                StoreHintRequest.encode(
+                        replica.member().hostId(), begunMillis, graceSeconds, payload);
+        request(keeper.endpoint(), Verb.KEEP, ByteBuffer.wrap(question), timeoutNanos, handler);
+    }
+
+    public void truncate(ReplicaNode on, ByteBuffer table, ResponseHandler handler) {
+        long nanos = timeouts.truncate().toNanos();
+        request(on.endpoint(), Verb.TRUNCATE, table, nanos, handler);
+    }
+
+    /// Has writes that were kept for replicas survive a loss of power.
+    ///
+    /// @param sinceNanos before the first of them was stored
+    public CompletionStage<Boolean> forceKept(long sinceNanos) {
+        return missed.force(sinceNanos);
+    }
+
+    /// Keeps a write for a replica that did not take it.
+    ///
+    /// @param begunMillis when the write began
+    /// @param kept told if this returns true
+    public boolean keep(
+            ReplicaNode node,
+            byte[] payload,
+            long begunMillis,
+            int graceSeconds,
+            HintSink.@Nullable Kept kept) {
+        return missed.keep(node.member().hostId(), payload, begunMillis, graceSeconds, kept);
+    }
+}

@@ -1,0 +1,67 @@
+package io.helenus.engine.coordinator.write;
+
+import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Mutations of several tables or partitions, of which after a crash all are there or none. Reused; one thread. Borrows
+/// the bytes until the write call returns.
+public final class MutationBatch {
+    private final WriteBatch writes = new WriteBatch();
+    private final List<ReplicatedTable> tables = new ArrayList<>();
+    private final List<ByteWriter> mutations = new ArrayList<>();
+
+    public MutationBatch clear() {
+        writes.clear();
+        tables.clear();
+        mutations.clear();
+        return this;
+    }
+
+    public MutationBatch add(ReplicatedTable table, ByteWriter mutation) {
+        writes.add(table.store(), mutation);
+        tables.add(table);
+        mutations.add(mutation);
+        return this;
+    }
+
+    public int count() {
+        return writes.count();
+    }
+
+    public ReplicatedTable table(int part) {
+        return tables.get(part);
+    }
+
+    public ByteWriter mutation(int part) {
+        return mutations.get(part);
+    }
+
+    /// Whether this node has all of it and no other has any.
+    public boolean isHereOnly() {
+        for (int i = 0; i < tables.size(); i++) {
+            if (!tables.get(i).replicas().areHereOnly()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The keyspaces of the mutations, each once. The list stays valid when the batch is reused.
+    public List<KeyspaceReplicas> keyspaces() {
+        List<KeyspaceReplicas> keyspaces = new ArrayList<>(1);
+        for (ReplicatedTable table : tables) {
+            if (!keyspaces.contains(table.replicas())) {
+                keyspaces.add(table.replicas());
+            }
+        }
+        return keyspaces;
+    }
+
+    public WriteBatch writes() {
+        return writes;
+    }
+}

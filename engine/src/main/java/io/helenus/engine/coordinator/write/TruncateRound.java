@@ -1,0 +1,95 @@
+package io.helenus.engine.coordinator.write;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.messaging.Message;
+import io.helenus.engine.messaging.RequestFailure;
+import io.helenus.engine.messaging.ResponseHandler;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replica.ReplicaWriter;
+import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/// Takes the rows of a table away on all nodes, which have to be up: one that is not would bring them back.
+public final class TruncateRound implements ResponseHandler {
+    private final ReplicaClient calls;
+    private final ReplicaWriter writes;
+    private final List<ReplicaNode> others;
+    private final ReplicatedTable table;
+    private final CompletableFuture<Void> result = new CompletableFuture<>();
+    private int open; // guarded by this
+
+    public TruncateRound(
+            ReplicaClient calls,
+            ReplicaWriter writes,
+            List<ReplicaNode> others,
+            ReplicatedTable table) {
+        this.calls = calls;
+        this.writes = writes;
+        this.others = others;
+        this.table = table;
+        open = others.size() + 1;
+    }
+
+    /// @throws CqlException.Unavailable if a node is down
+    public CompletionStage<Void> begin() {
+        int alive = 1;
+        for (ReplicaNode node : others) {
+            alive += node.isUp() ? 1 : 0;
+        }
+        if (alive <= others.size()) {
+            throw new CqlException.Unavailable(
+                    ConsistencyLevel.ALL.code(),
+                    others.size() + 1,
+                    alive,
+                    "Cannot achieve consistency level ALL");
+        }
+        UUID id = table.id();
+        ByteBuffer payload =
+                ByteBuffer.allocate(2 * Long.BYTES)
+                        .putLong(id.getMostSignificantBits())
+                        .putLong(id.getLeastSignificantBits())
+                        .flip();
+        others.forEach(node -> calls.truncate(node, payload, this));
+        var _ =
+                writes.truncate(table.store())
+                        .whenComplete((_, failure) -> {
+                            if (failure == null) {
+                                done();
+                            } else {
+                                boolean _ = result.completeExceptionally(failure);
+                            }
+                        });
+        return result;
+    }
+
+    private void done() {
+        boolean isLast;
+        synchronized (this) {
+            isLast = --open == 0;
+        }
+        if (isLast) {
+            boolean _ = result.complete(null);
+        }
+    }
+
+    @Override
+    public void onResponse(Endpoint from, Message response) {
+        done();
+    }
+
+    @Override
+    public void onFailure(Endpoint from, RequestFailure failure) {
+        boolean _ =
+                result.completeExceptionally(
+                        new IllegalStateException(
+                                "node %s: %s %s"
+                                        .formatted(from, failure.reason(), failure.text())));
+    }
+}

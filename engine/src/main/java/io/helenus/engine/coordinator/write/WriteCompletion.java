@@ -1,0 +1,91 @@
+package io.helenus.engine.coordinator.write;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.request.ClientErrors;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replica.PartitionLocks.Turn;
+import io.helenus.engine.replica.protocol.RequestDroppedException;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Hears how a write ended that could not end at once. One call, on any thread, which must be short.
+public abstract class WriteCompletion implements WriteCallback {
+    private final ConsistencyLevel consistency;
+    private final WriteType type;
+    private @Nullable ClientErrors failures; // set before the write begins
+    private @Nullable Turn turn;
+    private volatile @Nullable BooleanSupplier expiry;
+
+    protected WriteCompletion(ConsistencyLevel consistency, WriteType type) {
+        this.consistency = consistency;
+        this.type = type;
+    }
+
+    public WriteCompletion with(ClientErrors answers) {
+        failures = answers;
+        return this;
+    }
+
+    /// @param held that ends with the write
+    public WriteCompletion in(Turn held) {
+        turn = held;
+        return this;
+    }
+
+    /// Gives the write a deadline. After it, a write that has not begun is dropped, and one that is applied is reported as
+    /// a timeout. The partition lock is held until the write has really ended, so the next holder reads its result.
+    public WriteCompletion expiresWhen(BooleanSupplier isPast) {
+        expiry = isPast;
+        return this;
+    }
+
+    @Override
+    public final boolean isExpired() {
+        BooleanSupplier isPast = expiry;
+        return isPast != null && isPast.getAsBoolean();
+    }
+
+    private void endTurn() {
+        if (turn != null) {
+            turn.end();
+        }
+    }
+
+    public ConsistencyLevel consistency() {
+        return consistency;
+    }
+
+    public WriteType type() {
+        return type;
+    }
+
+    /// As many replicas have it as the client wants.
+    protected abstract void written();
+
+    protected abstract void notWritten(CqlException failure);
+
+    @Override
+    public final void applied() {
+        if (isExpired()) {
+            failed(RequestDroppedException.expired());
+            return;
+        }
+        endTurn();
+        written();
+    }
+
+    @Override
+    public final void failed(Throwable failure) {
+        endTurn();
+        if (failure instanceof CqlException known) {
+            notWritten(known);
+            return;
+        }
+        if (failures == null) {
+            throw new IllegalStateException("The write has not begun");
+        }
+        notWritten(failures.ofWrite(failure, consistency, type));
+    }
+}

@@ -1,0 +1,307 @@
+package io.helenus.engine.counter;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.request.ClientErrors;
+import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.coordinator.write.ReplicatedWrites;
+import io.helenus.engine.coordinator.write.WriteCompletion;
+import io.helenus.engine.coordinator.write.WriteGroup;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.messaging.Message;
+import io.helenus.engine.messaging.RequestFailure;
+import io.helenus.engine.messaging.ResponseHandler;
+import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.placement.ReplicaSet;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replica.LocalWriteTask;
+import io.helenus.engine.replica.ReplicaAdmission;
+import io.helenus.engine.replica.ReplicaBudget;
+import io.helenus.engine.replica.ReplicaRequest;
+import io.helenus.engine.replica.ReplicaServer;
+import io.helenus.engine.replica.ReplicaWriter;
+import io.helenus.engine.replica.WriteOrigin;
+import io.helenus.engine.replica.protocol.ReplicaFailedException;
+import io.helenus.engine.replica.protocol.UnknownTableException;
+import io.helenus.engine.replica.protocol.WritePayload;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Adds to counters whose rows are on several nodes. One replica of a row takes what is added into its own shard and
+/// has the others write that shard: this node if it is one, else the nearest. Any thread.
+public final class ReplicatedCounterWrites {
+    private final ReplicaClient calls;
+    private final CounterLeader counters;
+    private final ReplicatedWrites writes;
+    private final Function<UUID, @Nullable ReplicatedTable> tables;
+
+    /// @param tables by id; null for one that this node does not have
+    public ReplicatedCounterWrites(
+            ReplicaClient calls,
+            CounterLeader counters,
+            ReplicatedWrites writes,
+            Function<UUID, @Nullable ReplicatedTable> tables) {
+        this.calls = calls;
+        this.counters = counters;
+        this.writes = writes;
+        this.tables = tables;
+    }
+
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean add(MutationBatch increments, WriteCompletion end) {
+        Map<ReplicaSet, MutationBatch> bySet = new LinkedHashMap<>();
+        for (int i = 0; i < increments.count(); i++) {
+            ReplicatedTable table = increments.table(i);
+            ByteWriter mutation = increments.mutation(i);
+            bySet.computeIfAbsent(WriteGroup.replicas(table, mutation), _ -> new MutationBatch())
+                    .add(table, mutation);
+        }
+        // UNAVAILABLE promises that nothing was applied, so check every part before starting any.
+        Map<ReplicaSet, ReplicaNode> leaders = new LinkedHashMap<>();
+        bySet.forEach((set, part) -> {
+            int _ = part.table(0).replicas().requireAliveForWrite(set, end.consistency());
+            if (!set.hasSelf()) {
+                leaders.put(set, leader(set, end.consistency()));
+            }
+        });
+        ReplicatedWrites.Together together = new ReplicatedWrites.Together(bySet.size(), end);
+        bySet.forEach((set, part) -> {
+            ReplicaNode leader = leaders.get(set);
+            if (leader == null) {
+                new LocalPart(part, end, together, bySet.size() > 1).admit();
+            } else {
+                pass(leader, part, end, together);
+            }
+        });
+        return together.isDone();
+    }
+
+    /// @param end told in any case
+    private void add(List<ReplicatedTable> served, WriteBatch increments, WriteCompletion end) {
+        try {
+            if (counters.add(
+                    increments,
+                    (resolved, ended) -> {
+                        requirePlaces(served, resolved);
+                        return writes.write(served, resolved, ended);
+                    },
+                    end)) {
+                end.applied();
+            }
+        } catch (RuntimeException e) {
+            end.failed(e);
+        }
+    }
+
+    /// A node whose rows have gone to others has read a total of nothing by now, and would put it in the place of the
+    /// one that they have. It hears that they go before they do, so it is asked after it has read.
+    private static void requirePlaces(List<ReplicatedTable> served, WriteBatch resolved) {
+        for (int i = 0; i < resolved.count(); i++) {
+            KeyspaceReplicas keyspace = served.get(i).replicas();
+            if (keyspace.areHereOnly()) {
+                continue;
+            }
+            byte[] array = resolved.array(i);
+            int at = MutationReader.partitionOffset(array, resolved.offset(i), resolved.length(i));
+            if (!keyspace.of(RowKeys.token(array, at)).hasSelf()) {
+                throw new IllegalStateException("The counter is on other nodes now");
+            }
+        }
+    }
+
+    /// The increments for one set of replicas that this node leads.
+    private final class LocalPart extends WriteCompletion {
+        private final MutationBatch part;
+        private final ReplicatedWrites.Together together;
+        private final boolean hasOtherParts;
+        private final int required;
+        private final LocalWriteTask task;
+
+        LocalPart(
+                MutationBatch part,
+                WriteCompletion whole,
+                ReplicatedWrites.Together together,
+                boolean hasOtherParts) {
+            super(whole.consistency(), whole.type());
+            this.part = part;
+            this.together = together;
+            this.hasOtherParts = hasOtherParts;
+            required = part.table(0).replicas().required(whole.consistency());
+            ReplicaAdmission admission = calls.admission();
+            // A tick later than the round, whose timeout says how many replicas have responded.
+            long timeoutNanos =
+                    calls.timeouts().counterWrite().toNanos() + ReplicaBudget.TICK_NANOS;
+            task =
+                    new LocalWriteTask(
+                            admission,
+                            WriteOrigin.COUNTER,
+                            admission.nanoTime() + timeoutNanos,
+                            ReplicaWriter.bytes(part.writes()),
+                            _ -> start(),
+                            new Result());
+        }
+
+        void admit() {
+            calls.admission().write(task);
+        }
+
+        private void start() {
+            List<ReplicatedTable> served = new ArrayList<>();
+            for (int i = 0; i < part.count(); i++) {
+                served.add(part.table(i));
+            }
+            add(served, part.writes(), expiresWhen(task::isExpired).with(calls.failures()));
+        }
+
+        @Override
+        protected void written() {
+            task.applied();
+        }
+
+        @Override
+        protected void notWritten(CqlException failure) {
+            task.failed(failure);
+        }
+
+        /// A replica can go down while this part waits for its partition lock. The other parts may be applied by then, and
+        /// a driver that retried the batch would count them twice.
+        private CqlException error(Throwable failure) {
+            ClientErrors answers = calls.failures();
+            if (!(failure instanceof CqlException known)
+                    || hasOtherParts && known.code() == ErrorCode.UNAVAILABLE) {
+                return answers.writeTimeout(consistency(), type(), 0, required);
+            }
+            boolean mayBeApplied =
+                    known.code() == ErrorCode.WRITE_TIMEOUT
+                            || known.code() == ErrorCode.WRITE_FAILURE;
+            return hasOtherParts && !mayBeApplied
+                    ? answers.ofWrite(known, consistency(), type())
+                    : known;
+        }
+
+        private final class Result implements WriteCallback {
+            @Override
+            public void applied() {
+                together.written();
+            }
+
+            @Override
+            public void failed(Throwable failure) {
+                together.failed(error(failure));
+            }
+        }
+    }
+
+    /// The nearest that is up.
+    private static ReplicaNode leader(ReplicaSet set, ConsistencyLevel level) {
+        for (int i = 0; i < set.size(); i++) {
+            if (set.get(i).isUp()) {
+                return set.get(i);
+            }
+        }
+        throw new CqlException.Unavailable(
+                level.code(), 1, 0, "Cannot achieve consistency level " + level);
+    }
+
+    private void pass(
+            ReplicaNode leader,
+            MutationBatch part,
+            WriteCompletion end,
+            ReplicatedWrites.Together together) {
+        ByteWriter payload = new ByteWriter(256).writeByte(end.consistency().code());
+        for (int i = 0; i < part.count(); i++) {
+            ByteWriter mutation = part.mutation(i);
+            WritePayload.add(payload, part.table(i).id(), mutation.array(), 0, mutation.length());
+        }
+        int required = part.table(0).replicas().required(end.consistency());
+        calls.add(
+                leader,
+                payload,
+                new ResponseHandler() {
+                    @Override
+                    public void onResponse(Endpoint from, Message response) {
+                        together.written();
+                    }
+
+                    @Override
+                    public void onFailure(Endpoint from, RequestFailure failure) {
+                        ReplicaFailedException said = ReplicaFailedException.of(failure);
+                        boolean isLate =
+                                said == null || failure.code() == ReplicaServer.TOO_FEW_ANSWERED;
+                        ClientErrors answers = calls.failures();
+                        together.failed(
+                                isLate
+                                        ? answers.writeTimeout(
+                                                end.consistency(), end.type(), 0, required)
+                                        : answers.writeFailure(
+                                                end.consistency(),
+                                                end.type(),
+                                                0,
+                                                required,
+                                                Map.of(leader, said)));
+                    }
+                });
+    }
+
+    /// Serves an increment that another coordinator has forwarded.
+    public void serve(ReplicaRequest request) {
+        addFor(
+                request.bytes(),
+                level ->
+                        new WriteCompletion(level, WriteType.COUNTER) {
+                            @Override
+                            protected void written() {
+                                request.applied();
+                            }
+
+                            @Override
+                            protected void notWritten(CqlException failure) {
+                                request.failed(failure);
+                            }
+                        }.expiresWhen(request::isExpired));
+    }
+
+    /// Does what [#pass] asks for, as the replica that was chosen.
+    ///
+    /// @param payload the level, and mutations as [WritePayload] has them
+    /// @param end made for the level; told in any case
+    private void addFor(byte[] payload, Function<ConsistencyLevel, WriteCompletion> end) {
+        ConsistencyLevel level = payload.length == 0 ? null : ConsistencyLevel.of(payload[0]);
+        WriteCompletion ended = end.apply(level == null ? ConsistencyLevel.ONE : level);
+        List<ReplicatedTable> served = new ArrayList<>();
+        WriteBatch batch;
+        try {
+            batch =
+                    WritePayload.read(
+                            payload,
+                            true,
+                            id -> {
+                                ReplicatedTable table = tables.apply(id);
+                                if (table == null) {
+                                    throw new UnknownTableException(id);
+                                }
+                                served.add(table);
+                                return table.store();
+                            });
+        } catch (RuntimeException e) {
+            ended.with(calls.failures()).failed(e);
+            return;
+        }
+        add(served, batch, ended.with(calls.failures()));
+    }
+}

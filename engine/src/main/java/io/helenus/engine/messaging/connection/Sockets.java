@@ -1,0 +1,15 @@
+package io.helenus.engine.messaging.connection;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.ServerChannel;
+
+/// Event loops, and the kinds of sockets that fit them.
+///
+/// @param loops run connections; ended by their owner, after all that uses them
+/// @param server listens
+/// @param client connects
+public record Sockets(
+        EventLoopGroup loops,
+        Class<? extends ServerChannel> server,
+        Class<? extends Channel> client) {}

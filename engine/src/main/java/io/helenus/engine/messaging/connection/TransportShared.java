@@ -1,0 +1,50 @@
+package io.helenus.engine.messaging.connection;
+
+import io.helenus.engine.messaging.LogLimiter;
+import io.helenus.engine.messaging.MessageTransport;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.gossip.Endpoint;
+import io.netty.bootstrap.Bootstrap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// What the connections of a [NettyTransport] have in common.
+///
+/// @param bootstrap of connections to other nodes, without a loop and a handler
+/// @param random guarded by itself
+/// @param outbound bytes of all queues, urgent ones not counted
+/// @param inbound bytes of all messages that are not handled, urgent ones not counted
+/// @param oldestVersion that a peer may have; it rises with the cluster's feature level
+/// @param receiver complete once there is one
+record TransportShared(
+        String clusterName,
+        Endpoint self,
+        HostDirectory hosts,
+        MessagingOptions options,
+        Bootstrap bootstrap,
+        LongSupplier nanoTime,
+        Timer timer,
+        RandomGenerator random,
+        LogLimiter limiter,
+        ByteBudget outbound,
+        ByteBudget inbound,
+        AtomicInteger oldestVersion,
+        CompletableFuture<MessageTransport.Receiver> receiver) {
+
+    /// Why a node whose newest version is this one is refused; null if it is not.
+    @Nullable String tooOld(Endpoint peer, int version) {
+        int oldest = oldestVersion.get();
+        return version >= oldest
+                ? null
+                : ("the Helenus release of %s is too old for this cluster: it supports internode version %d,"
+                                + " and the cluster's feature level requires version %d; upgrade that node")
+                        .formatted(peer, version, oldest);
+    }
+
+    MessageTransport.@Nullable Receiver receiverNow() {
+        return receiver.getNow(null);
+    }
+}

@@ -1,0 +1,50 @@
+package io.helenus.engine.node.log;
+
+import io.helenus.engine.metrics.LineBudget;
+import java.util.Locale;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+
+/// Tells of what a busy node does all the time: each while there is little of it, and then how much there was.
+/// Any thread.
+final class RoutineLog {
+    private static final int LINES_PER_MINUTE = 10;
+    private static final double MIB = 1 << 20;
+
+    private final Logger log;
+    private final String what;
+    private final LineBudget lines;
+
+    // Guarded by this.
+    private int untold;
+    private long untoldBytes;
+
+    /// @param what they are, in the plural
+    RoutineLog(Logger log, String what, LongSupplier nanoTime) {
+        this.log = log;
+        this.what = what;
+        lines = new LineBudget(LINES_PER_MINUTE, nanoTime);
+    }
+
+    /// @param bytes that it was about
+    /// @param text of its own line
+    synchronized void tell(long bytes, Supplier<String> text) {
+        if (!lines.take()) {
+            untold++;
+            untoldBytes += bytes;
+            log.debug("{}", text.get());
+            return;
+        }
+        if (untold > 0) {
+            log.info(
+                    "Since the last line of this kind: {} more {} of {} MiB",
+                    untold,
+                    what,
+                    String.format(Locale.ROOT, "%.1f", untoldBytes / MIB));
+            untold = 0;
+            untoldBytes = 0;
+        }
+        log.info("{}", text.get());
+    }
+}

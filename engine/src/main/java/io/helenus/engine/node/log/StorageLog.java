@@ -1,0 +1,209 @@
+package io.helenus.engine.node.log;
+
+import io.helenus.engine.node.FailureGuard;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.StorageListener;
+import io.helenus.engine.storage.TableName;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.sstable.file.CorruptSSTableException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes what storage reports to the node's log. Any thread.
+public final class StorageLog implements StorageListener {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageLog.class);
+
+    private static final Pattern SHORTAGE =
+            Pattern.compile(
+                    "No space left|[Qq]uota exceeded|Too many open files|No file descriptors available"
+                            + "|Cannot allocate memory");
+    private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_./+:@%,-]+");
+    private static final long REPEAT_NANOS = 60_000_000_000L;
+
+    private final AtomicLong failures = new AtomicLong();
+    private final FailureGuard guard;
+    private final LongSupplier nanoTime;
+    private final RoutineLog flushes;
+    private final RoutineLog indexed;
+
+    private volatile Consumer<TableStore> imports = _ -> {};
+
+    // Guarded by this.
+    private String lastFlushFailure = "";
+    private long toldAtNanos;
+
+    public StorageLog(FailureGuard guard, LongSupplier nanoTime) {
+        this.guard = guard;
+        this.nanoTime = nanoTime;
+        flushes = new RoutineLog(LOG, "flushes", nanoTime);
+        indexed = new RoutineLog(LOG, "indexed files", nanoTime);
+    }
+
+    /// From now on somebody is told of tables that have taken in files.
+    public void whenImported(Consumer<TableStore> told) {
+        imports = told;
+    }
+
+    @Override
+    public void onImported(TableStore table) {
+        imports.accept(table);
+    }
+
+    /// How many things went wrong.
+    public long failures() {
+        return failures.get();
+    }
+
+    @Override
+    public void onUnknownFiles(TableName table, List<Path> movedTo) {
+        LOG.warn(
+                "Table {}: SSTables that lay in its directory and are not the table's ({}) were moved"
+                        + " to its lost+found. If you have restored them, take them in: {}",
+                table,
+                movedTo.size(),
+                importCommand(table, movedTo));
+    }
+
+    /// To be pasted into a shell.
+    private static String importCommand(TableName table, List<Path> files) {
+        StringBuilder command = new StringBuilder("helenus node import");
+        command.append(' ').append(quoted(table.keyspace()));
+        command.append(' ').append(quoted(table.table()));
+        files.forEach(file -> command.append(' ').append(quoted(file.toString())));
+        return command.toString();
+    }
+
+    private static String quoted(String word) {
+        return PLAIN_WORD.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    }
+
+    @Override
+    public void onDamage(TableStore table, Path file, RuntimeException damage) {
+        failures.incrementAndGet();
+        String what = damage instanceof CorruptSSTableException ? "is damaged" : "cannot be read";
+        LOG.error("Table {}: {} {}, reads that need it will fail", table, file, what, damage);
+        String text = "%s %s: %s".formatted(file, what, damage.getMessage());
+        if (damage instanceof UncheckedIOException) {
+            if (!isShortage(damage)) {
+                guard.diskFailed(text);
+            }
+        } else {
+            guard.corrupted(text);
+        }
+    }
+
+    @Override
+    public void onFlushed(TableStore table, SSTable added) {
+        flushes.tell(
+                added.file().bytes(),
+                () ->
+                        "Table %s: flushed %d rows of %d partitions to %s, %d bytes"
+                                .formatted(
+                                        table,
+                                        added.reader().metadata().rows(),
+                                        added.reader().metadata().partitions(),
+                                        added.path().getFileName(),
+                                        added.file().bytes()));
+    }
+
+    @Override
+    public void onIndexed(TableStore table, SSTable sstable) {
+        indexed.tell(
+                sstable.file().bytes(),
+                () ->
+                        "Table %s: indexed %s, %d rows"
+                                .formatted(
+                                        table,
+                                        sstable.path().getFileName(),
+                                        sstable.reader().metadata().rows()));
+    }
+
+    @Override
+    public void onFlushFailure(TableStore table, Exception failure) {
+        failures.incrementAndGet();
+        if (isNews(String.valueOf(failure))) {
+            LOG.error("Table {}: flushing failed and is tried again every second", table, failure);
+        }
+        if (!isShortage(failure)
+                && (failure instanceof IOException || failure instanceof UncheckedIOException)) {
+            guard.diskFailed("flushing %s failed: %s".formatted(table, failure));
+        }
+    }
+
+    /// Whether a resource ran out, which passes, so that `disk_failure_policy` does not apply. The JDK reports
+    /// `errno` only as text.
+    private static boolean isShortage(Throwable failure) {
+        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+            if (SHORTAGE.matcher(String.valueOf(cause.getMessage())).find()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// The same again is told once a minute: a disk that is full must not be filled up with that.
+    private synchronized boolean isNews(String text) {
+        long now = nanoTime.getAsLong();
+        boolean isNews = !text.equals(lastFlushFailure) || now - toldAtNanos >= REPEAT_NANOS;
+        if (isNews) {
+            lastFlushFailure = text;
+            toldAtNanos = now;
+        }
+        return isNews;
+    }
+
+    @Override
+    public void onDeleteFailure(TableStore table, Path file, Exception failure) {
+        failures.incrementAndGet();
+        LOG.warn("Table {}: {} could not be deleted", table, file, failure);
+    }
+
+    @Override
+    public void onSkippedRecord(TableStore table, RuntimeException wrong) {
+        LOG.error("Table {}: a write in the commit log is lost", table, wrong);
+    }
+
+    @Override
+    public void onBackupFailure(TableStore table, Path file, Exception failure) {
+        failures.incrementAndGet();
+        LOG.error("Table {}: {} is not among the backups", table, file, failure);
+    }
+
+    @Override
+    public void onIndexFailure(TableStore table, Exception failure) {
+        failures.incrementAndGet();
+        if (isNews(String.valueOf(failure))) {
+            LOG.error("Table {}: its indexes are not whole, which is tried again", table, failure);
+        }
+    }
+
+    @Override
+    public void onUnknownWrites(Path keptAs) {
+        LOG.warn(
+                "The commit log had writes to tables that this node's metadata do not know. They are kept"
+                        + " in {}: it is another node's, or has writes to a table that was dropped long"
+                        + " ago, and may then be deleted",
+                keptAs);
+    }
+
+    @Override
+    public void onCommitLogFailure(RuntimeException failure) {
+        failures.incrementAndGet();
+        LOG.error("The commit log failed: no durable write succeeds any more", failure);
+        guard.commitLogFailed(String.valueOf(failure.getMessage()));
+    }
+
+    @Override
+    public void onCommitLogDelay(RuntimeException failure) {
+        failures.incrementAndGet();
+        LOG.error("{}. The commit log tries again every second", failure.getMessage(), failure);
+    }
+}

@@ -1,0 +1,192 @@
+package io.helenus.engine.node.tables;
+
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.hints.Hints;
+import io.helenus.engine.metrics.Measure;
+import io.helenus.engine.metrics.NodeMetrics;
+import io.helenus.engine.node.ClientService;
+import io.helenus.engine.node.NodeCompaction;
+import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.schema.system.NodeViews;
+import io.helenus.engine.schema.system.QueriesTable;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.transport.ClientInfo;
+import io.helenus.engine.transport.NativeServer;
+import io.helenus.engine.transport.RunningRequest;
+import io.helenus.sstable.cache.BlockCache;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// What `system_views` shows of a running node. Pools have the names of those that do the same in
+/// Cassandra, as dashboards ask for them. Any thread.
+public final class SystemViewsSource implements NodeViews.Source {
+    private static final String REQUESTS = "Native-Transport-Requests";
+    private static final long LOOPS_SECONDS = 10;
+
+    private final Map<String, String> settings;
+    private final NodeThreads threads;
+    private final NodeCompaction compaction;
+    private final StorageEngine storage;
+    private final NodeMetrics metrics;
+    private final Hints hints;
+    private final Supplier<@Nullable ClientService> clients;
+
+    public SystemViewsSource(
+            Map<String, String> settings,
+            NodeThreads threads,
+            NodeCompaction compaction,
+            StorageEngine storage,
+            NodeMetrics metrics,
+            Hints hints,
+            Supplier<@Nullable ClientService> clients) {
+        this.settings = Map.copyOf(settings);
+        this.threads = threads;
+        this.compaction = compaction;
+        this.storage = storage;
+        this.metrics = metrics;
+        this.hints = hints;
+        this.clients = clients;
+    }
+
+    @Override
+    public List<NodeViews.ClientRow> clients() {
+        ClientService service = clients.get();
+        NativeServer server = service == null ? null : service.server();
+        List<NodeViews.ClientRow> rows = new ArrayList<>();
+        for (ClientInfo client : server == null ? List.<ClientInfo>of() : server.clients()) {
+            if (client.address() instanceof InetSocketAddress address) {
+                rows.add(
+                        new NodeViews.ClientRow(
+                                address.getAddress(),
+                                address.getPort(),
+                                client.stage(),
+                                client.protocolVersion(),
+                                client.options(),
+                                client.driverName(),
+                                client.driverVersion(),
+                                client.keyspace(),
+                                client.requests()));
+            }
+        }
+        return rows;
+    }
+
+    @Override
+    public Map<String, String> settings() {
+        return settings;
+    }
+
+    @Override
+    public List<NodeViews.CacheRow> caches() {
+        BlockCache.Statistics blocks = storage.blockCache().statistics();
+        return List.of(
+                new NodeViews.CacheRow(
+                        "chunks",
+                        blocks.bytesMax(),
+                        blocks.bytes(),
+                        blocks.blocks(),
+                        blocks.hits() + blocks.misses(),
+                        blocks.hits()));
+    }
+
+    @Override
+    public List<NodeViews.PoolRow> pools() {
+        ThreadPoolExecutor storing = threads.storage();
+        ThreadPoolExecutor reading = threads.readers();
+        Compactions compactions = compaction.compactions();
+        Hints.Deliveries deliveries = hints.deliveries();
+        return List.of(
+                new NodeViews.PoolRow(
+                        "CompactionExecutor",
+                        compactions.running().size(),
+                        compactions.concurrency(),
+                        compactions.pending().values().stream().mapToInt(Integer::intValue).sum(),
+                        compactions.totals().completed()),
+                new NodeViews.PoolRow(
+                        "HintsDispatcher",
+                        deliveries.running(),
+                        deliveries.runningMax(),
+                        deliveries.waiting(),
+                        deliveries.ended()),
+                pool("MemtableFlushWriter", storing),
+                new NodeViews.PoolRow(
+                        "MutationStage", 0, processors(), 0, count(Measure.LOCAL_WRITE)),
+                requests(reading),
+                pool("ReadStage", reading));
+    }
+
+    /// Requests of clients that take longer than an event loop may give them.
+    List<QueriesTable.Row> queries() {
+        ClientService service = clients.get();
+        NativeServer server = service == null ? null : service.server();
+        if (server == null) {
+            return List.of();
+        }
+        try {
+            return server
+                    .running()
+                    .toCompletableFuture()
+                    .get(LOOPS_SECONDS, TimeUnit.SECONDS)
+                    .stream()
+                    .map(SystemViewsSource::row)
+                    .toList();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new UncheckedIOException(new IOException("The node ends", e));
+        } catch (ExecutionException | TimeoutException e) {
+            throw new UncheckedIOException(new IOException("The event loops do not answer", e));
+        }
+    }
+
+    private static QueriesTable.Row row(RunningRequest request) {
+        String client =
+                request.client() instanceof InetSocketAddress address
+                        ? address.getAddress().getHostAddress() + ":" + address.getPort()
+                        : "?";
+        return new QueriesTable.Row(
+                "%s-%s/%d".formatted(REQUESTS, client, request.stream()),
+                TimeUnit.NANOSECONDS.toMicros(request.queuedNanos()),
+                TimeUnit.NANOSECONDS.toMicros(request.runningNanos()),
+                request.task());
+    }
+
+    /// Writes wait for no thread: the event loops make them.
+    private static int processors() {
+        return Runtime.getRuntime().availableProcessors();
+    }
+
+    private long count(Measure measure) {
+        return metrics.distribution(measure).count();
+    }
+
+    /// What is not answered by an event loop at once is done by readers.
+    private NodeViews.PoolRow requests(ThreadPoolExecutor readers) {
+        ClientService service = clients.get();
+        NativeServer server = service == null ? null : service.server();
+        return new NodeViews.PoolRow(
+                REQUESTS,
+                readers.getActiveCount(),
+                readers.getMaximumPoolSize(),
+                readers.getQueue().size(),
+                server == null ? 0 : server.metrics().requests());
+    }
+
+    private static NodeViews.PoolRow pool(String name, ThreadPoolExecutor pool) {
+        return new NodeViews.PoolRow(
+                name,
+                pool.getActiveCount(),
+                pool.getMaximumPoolSize(),
+                pool.getQueue().size(),
+                pool.getCompletedTaskCount());
+    }
+}

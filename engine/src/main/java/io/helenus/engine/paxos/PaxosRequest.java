@@ -1,0 +1,410 @@
+package io.helenus.engine.paxos;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.ReadRound;
+import io.helenus.engine.coordinator.read.ReplicaReadMerger;
+import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.coordinator.request.ClientErrors;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.coordinator.write.WriteRound;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.paxos.Proposer.Step;
+import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.placement.ReplicaSet;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replica.protocol.WritePayload;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// A request that changes a partition if a condition holds, or reads what was decided last, where several nodes have
+/// the rows: does what its [Proposer] says, in [PaxosDriver].
+public final class PaxosRequest {
+    /// Replicas keep ballots so long, or as long as deletions.
+    private static final int KEPT_SECONDS_MIN = 3 * 60 * 60;
+
+    private static final int KEPT_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
+    private static final long BACK_OFF_NANOS_MIN = 1_000_000;
+
+    /// For the votes of those that are slower than a quorum.
+    private static final long VOTES_NANOS = 50_000_000;
+
+    private static final int DOUBLINGS_MAX = 6;
+
+    /// What a conditional write has that a read has not.
+    ///
+    /// @param rows by which it is decided
+    /// @param commit at which it is written
+    public record Change(ConditionalWrite write, ReadCommand rows, ConsistencyLevel commit) {}
+
+    private final PaxosRequests parts;
+    private final ReplicatedTable table;
+    private final byte[] partition;
+    private final ConsistencyLevel level;
+    private final @Nullable Change change; // null if it only reads
+    private final KeyspaceReplicas keyspace;
+    private final ReplicaSet replicas;
+    private final int required;
+    private final int keptSeconds;
+    private final Proposer proposer;
+    private final PaxosDriver steps;
+    private final long endNanos;
+    private int granted; // in the last round
+    private int contentions;
+    private @Nullable ReplicaReadMerger rows; // that came with the promises
+
+    /// @param partition token, length and key
+    /// @param level serial
+    /// @param change null to change nothing, but see what was decided last
+    /// @param loop see [PaxosDriver]
+    /// @throws CqlException.Unavailable if too few replicas are up
+    public PaxosRequest(
+            PaxosRequests parts,
+            ReplicatedTable table,
+            byte[] partition,
+            ConsistencyLevel level,
+            @Nullable Change change,
+            @Nullable Executor loop) {
+        this.parts = parts;
+        this.table = table;
+        this.partition = partition;
+        this.level = level;
+        this.change = change;
+        steps = new PaxosDriver(loop, this::end);
+        keyspace = table.replicas();
+        replicas = keyspace.of(RowKeys.token(partition, 0));
+        required = keyspace.requireAliveForWrite(replicas, level);
+        keptSeconds = Math.clamp(table.graceSeconds(), KEPT_SECONDS_MIN, KEPT_SECONDS_MAX);
+        proposer = new Proposer(PaxosRules.STANDARD, parts.ballots(), required, change == null);
+        endNanos = parts.nanoTime().getAsLong() + parts.calls().timeouts().conditional().toNanos();
+    }
+
+    /// Without a loop this returns when the request is over.
+    ///
+    /// @throws CqlException of a read, if others were in the way for too long, or too few replicas answered
+    public void begin() {
+        steps.begin(() -> take(proposer.begin()));
+    }
+
+    /// The rows to decide by, if they came with the promises, and nothing was decided since that they might lack. Once.
+    ///
+    /// @param command what is read; else they are not these
+    public @Nullable RowAccess rows(ReadCommand command) {
+        ReplicaReadMerger known = rows;
+        rows = null;
+        return known != null && change().rows().readsTheSameAs(command) ? known : null;
+    }
+
+    /// For what is written now, at least: later than all that was decided before.
+    public long timestamp() {
+        return proposer.ballot().micros();
+    }
+
+    /// To be asked when the conditions hold: once decided, a change is written, whoever is told so.
+    ///
+    /// @throws CqlException.Unavailable if too few replicas are up for that
+    public void requireCommit() {
+        int _ = keyspace.requireAliveForWrite(replicas, change().commit());
+    }
+
+    private Change change() {
+        if (change == null) {
+            throw new IllegalStateException("A read changes nothing");
+        }
+        return change;
+    }
+
+    private void take(Step step) {
+        switch (step) {
+            case PREPARE -> prepare();
+            case DECIDE -> decide();
+            case PROPOSE -> propose();
+            case COMMIT -> finish();
+            case BACK_OFF -> backOff();
+            case APPLIED -> commit();
+            case LEFT -> leave();
+            case UNKNOWN -> throw unknown("");
+        }
+    }
+
+    private void end(RuntimeException failure) {
+        if (change == null) {
+            throw failure;
+        }
+        change.write().failed(failure);
+    }
+
+    private long nanosLeft() {
+        return endNanos - parts.nanoTime().getAsLong();
+    }
+
+    private byte[] encode(Proposal proposal) {
+        return PaxosMessage.encode(table.id(), keptSeconds, partition, proposal);
+    }
+
+    private PaxosRound ask(byte[] question, boolean isVote, int count) {
+        PaxosRound round =
+                new PaxosRound(parts.calls(), parts.server(), question, required, isVote, steps);
+        round.begin(replicas, level, count, Math.max(nanosLeft(), BACK_OFF_NANOS_MIN));
+        return round;
+    }
+
+    /// No round starts after the timeout, and a commit ends a write timeout after it at the latest. The replicas were chosen
+    /// at the start, and a topology change waits only that long for requests that use them.
+    private void requireTime() {
+        if (nanosLeft() <= 0) {
+            throw failed(timeout());
+        }
+    }
+
+    /// A retry does not help against a full or broken disk, and would end in a timeout that hides the cause.
+    private void requireNoFailure(PaxosRound round) {
+        Map<ReplicaNode, RuntimeException> errors = round.blockingFailures();
+        if (!errors.isEmpty()) {
+            ClientErrors failures = parts.calls().failures();
+            throw failed(
+                    change == null
+                            ? failures.readFailure(level, granted, required, errors)
+                            : failures.writeFailure(
+                                    level, WriteType.CAS, granted, required, errors));
+        }
+    }
+
+    private void prepare() {
+        requireTime();
+        ReplicaReadMerger reading =
+                change == null
+                        ? null
+                        : new ReplicaReadMerger(parts.calls(), change.rows(), level, steps);
+        ReadRound reader = reading == null ? null : reading.unasked();
+        byte[] question =
+                PaxosMessage.encode(
+                        table.id(),
+                        keptSeconds,
+                        partition,
+                        proposer.ballot(),
+                        reader == null ? null : reader.question());
+        PaxosRound round = ask(question, false, required);
+        steps.when(round::isOver, () -> promised(round, reading, reader));
+    }
+
+    private void promised(
+            PaxosRound round, @Nullable ReplicaReadMerger reading, @Nullable ReadRound reader) {
+        granted = round.granted();
+        round.end();
+        requireNoFailure(round);
+        List<Promise> promises = round.answers();
+        Step next = proposer.promised(promises);
+        rows = null;
+        if (reading != null
+                && reader != null
+                && next == Step.DECIDE
+                && proposer.areRowsCurrent()
+                && round.giveRows(promises.size(), reader)) {
+            reading.begin(reader);
+            rows = reading;
+        }
+        take(next);
+    }
+
+    private void decide() {
+        MutationBatch batch;
+        try {
+            batch = change().write().decide(this, steps.mayTakeTime());
+        } catch (BlockNotCachedException e) {
+            if (steps.mayTakeTime()) {
+                throw e;
+            }
+            steps.leaveLoop(parts.threads(), this::decide);
+            return;
+        } catch (CqlException e) {
+            throw failed(e);
+        }
+        if (batch == null || batch.count() == 0) {
+            take(proposer.leave());
+        } else if (batch.count() == 1) {
+            take(proposer.change(batch.mutation(0).toArray()));
+        } else {
+            throw new IllegalArgumentException(
+                    "%d partitions are to be changed at once".formatted(batch.count()));
+        }
+    }
+
+    /// Nobody waits for the votes on the end of the ballot. Whoever is asked next should know.
+    private void leave() {
+        Proposal ending = proposer.ending();
+        if (ending != null) {
+            ask(encode(ending), true, replicas.writes()).end();
+        }
+        if (change != null) {
+            change.write().ended(false);
+        }
+    }
+
+    private void propose() {
+        requireTime();
+        PaxosRound round = ask(encode(proposer.proposal()), true, required);
+        steps.when(round::isOver, () -> awaitSlowVotes(round));
+    }
+
+    /// Refused by all a change is surely not applied.
+    private void awaitSlowVotes(PaxosRound round) {
+        granted = round.granted();
+        if (round.isComplete()) {
+            voted(round);
+            return;
+        }
+        BooleanSupplier isLate = steps.alarm(parts.timer(), VOTES_NANOS);
+        steps.when(() -> round.isComplete() || isLate.getAsBoolean(), () -> voted(round));
+    }
+
+    private void voted(PaxosRound round) {
+        round.end();
+        List<Promise> votes = round.answers();
+        Ballot latest = Ballot.NONE;
+        int accepted = 0;
+        for (Promise vote : votes) {
+            accepted += vote.isGranted() ? 1 : 0;
+            Ballot heardOf = vote.state().latest();
+            latest = heardOf.isAfter(latest) ? heardOf : latest;
+        }
+        Step next = proposer.voted(accepted, votes.size() - accepted, round.asked(), latest);
+        requireNoFailure(round); // now that the proposer knows whether the outcome is in doubt
+        take(next);
+    }
+
+    /// Others go first, if there are some; who comes back at the same time meets them again.
+    private void backOff() {
+        contentions++;
+        long most = BACK_OFF_NANOS_MIN << Math.min(contentions, DOUBLINGS_MAX);
+        long nanos = parts.random().nextLong(most);
+        if (nanos >= nanosLeft()) {
+            throw failed(timeout());
+        }
+        steps.when(steps.alarm(parts.timer(), nanos), () -> take(proposer.begin()));
+    }
+
+    /// What the client is told of a failure before a decision, of a read as a rule: that nobody knows whether
+    /// the write is applied, if it was proposed before.
+    private CqlException failed(CqlException why) {
+        if (!proposer.isDoubtful()) {
+            return why;
+        }
+        boolean hasCause =
+                why.code() == ErrorCode.WRITE_FAILURE || why.code() == ErrorCode.READ_FAILURE;
+        return unknown(hasCause ? String.valueOf(why.getMessage()) : "");
+    }
+
+    /// Writes what somebody else has left half done. If it fails, that says nothing of the own change.
+    private void finish() {
+        write(
+                level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM,
+                failure -> {
+                    if (failure != null) {
+                        throw failure instanceof CqlException.Request e
+                                ? failed(notFinished(e))
+                                : failure;
+                    }
+                    take(proposer.committed());
+                });
+    }
+
+    private CqlException notFinished(CqlException.Request failure) {
+        if (failure.code() != ErrorCode.WRITE_FAILURE) {
+            return timeout();
+        }
+        return change == null ? parts.calls().failures().asReadFailure(failure, level) : failure;
+    }
+
+    /// Writes what was decided. If too few replicas have it in time it is decided all the same: so the failure is one of a
+    /// simple write.
+    private void commit() {
+        write(
+                change().commit(),
+                failure -> {
+                    if (failure != null) {
+                        throw failure instanceof CqlException.Request e
+                                ? e.ofWriteType(WriteType.SIMPLE.name())
+                                : failure;
+                    }
+                    change().write().ended(true);
+                });
+    }
+
+    /// @param then the next step; gets why too few replicas have it, or null
+    private void write(ConsistencyLevel consistency, Consumer<@Nullable CqlException> then) {
+        Proposal proposal = proposer.proposal();
+        ByteWriter payload = WritePayload.begin(true);
+        byte[] change = proposal.change();
+        WritePayload.add(payload, table.id(), change, 0, change.length);
+        ByteWriter note =
+                new PaxosStateRow().commit(table.id(), partition, keptSeconds, proposal.ballot());
+        WritePayload.add(payload, PaxosStateRow.table(), note.array(), 0, note.length());
+        Written written = new Written();
+        steps.when(written::isOver, () -> then.accept(written.failure));
+        WriteRound round;
+        try {
+            round =
+                    new WriteRound(
+                            parts.calls(),
+                            keyspace,
+                            replicas,
+                            consistency,
+                            WriteType.CAS,
+                            payload.toArray(),
+                            table.graceSeconds(),
+                            parts.calls().timeouts().write().toNanos() + Math.min(0, nanosLeft()),
+                            written);
+        } catch (CqlException.Unavailable e) { // a moment ago they were there, and it is decided
+            ClientErrors failures = parts.calls().failures();
+            written.failed(
+                    failures.writeTimeout(consistency, WriteType.CAS, e.alive(), e.required()));
+            return;
+        }
+        round.begin();
+    }
+
+    private final class Written implements WriteRound.Listener {
+        private volatile boolean isOver;
+        private volatile @Nullable CqlException failure;
+
+        @Override
+        public void written() {
+            isOver = true;
+            steps.wake();
+        }
+
+        @Override
+        public void failed(CqlException why) {
+            failure = why;
+            written();
+        }
+
+        boolean isOver() {
+            return isOver;
+        }
+    }
+
+    private CqlException timeout() {
+        ClientErrors failures = parts.calls().failures();
+        return change == null
+                ? failures.readTimeout(level, 0, required) // nothing was read yet
+                : failures.contention(
+                        level, Math.min(granted, required - 1), required, contentions);
+    }
+
+    private CqlException unknown(String cause) {
+        ClientErrors failures = parts.calls().failures();
+        return failures.unknown(level, Math.min(granted, required - 1), required, cause);
+    }
+}

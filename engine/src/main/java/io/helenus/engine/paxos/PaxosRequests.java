@@ -1,0 +1,47 @@
+package io.helenus.engine.paxos;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.RowKeys;
+import java.util.Arrays;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/// Makes requests that are decided among replicas. Any thread.
+///
+/// @param server answers for this node
+/// @param random for any thread
+/// @param threads go on with requests that have to wait for more than an event loop may
+public record PaxosRequests(
+        ReplicaClient calls,
+        PaxosAcceptor server,
+        Ballots ballots,
+        LongSupplier nanoTime,
+        Timer timer,
+        RandomGenerator random,
+        Executor threads) {
+    /// Has a quorum have all that was decided on the partitions of a command, so that a read of a quorum sees it. A
+    /// scan sees what a quorum has, as in Cassandra.
+    ///
+    /// @param mayWait for other nodes; else this throws [BlockNotCachedException]
+    public void finish(ReadCommand command, ConsistencyLevel level, boolean mayWait) {
+        if (!mayWait) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        if (command.kind() == ReadCommand.Kind.SCAN) {
+            return;
+        }
+        for (int i = 0; i < command.partitions(); i++) {
+            byte[] key =
+                    command.kind() == ReadCommand.Kind.ROW
+                            ? command.key().array()
+                            : command.prefix(i).array();
+            byte[] partition = Arrays.copyOf(key, RowKeys.partitionLength(key, 0));
+            new PaxosRequest(this, command.table(), partition, level, null, null).begin();
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.helenus.engine.paxos;
+
+import org.jspecify.annotations.Nullable;
+
+/// What a replica knows of the ballots of one partition. Immutable.
+///
+/// @param promised the latest ballot that it takes part in
+/// @param accepted what it has accepted last
+/// @param committed the ballot of the latest change that it has written to the table
+public record PaxosState(Ballot promised, @Nullable Proposal accepted, Ballot committed) {
+    public static final PaxosState BLANK = new PaxosState(Ballot.NONE, null, Ballot.NONE);
+
+    /// The latest ballot that it has heard of: no earlier one is begun here.
+    public Ballot latest() {
+        return Ballot.latest(promised, committed);
+    }
+
+    public PaxosState promise(Ballot ballot) {
+        return new PaxosState(ballot, accepted, committed);
+    }
+
+    public PaxosState accept(Proposal proposal) {
+        return new PaxosState(proposal.ballot(), proposal, committed);
+    }
+
+    public PaxosState commit(Ballot ballot) {
+        return new PaxosState(promised, accepted, Ballot.latest(committed, ballot));
+    }
+
+    /// The latest ballot that is over for this replica, with a change or with none.
+    Ballot ended() {
+        return accepted != null && accepted.isNothing()
+                ? Ballot.latest(committed, accepted.ballot())
+                : committed;
+    }
+}

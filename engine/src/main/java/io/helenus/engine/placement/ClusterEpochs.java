@@ -1,0 +1,33 @@
+package io.helenus.engine.placement;
+
+/// How far this node has followed what the cluster agreed on: schema and nodes. Any thread.
+public interface ClusterEpochs {
+    /// Of a node that has nobody to agree with.
+    ClusterEpochs NONE =
+            new ClusterEpochs() {
+                @Override
+                public long epoch() {
+                    return Long.MAX_VALUE;
+                }
+
+                @Override
+                public long oldestServed() {
+                    return 0;
+                }
+
+                @Override
+                public void whenAt(long epoch, Runnable then) {
+                    throw new IllegalStateException("There is no later epoch");
+                }
+            };
+
+    long epoch();
+
+    /// Up to which another node must have followed as well if its requests are to be served: those of one that is
+    /// behind may go to nodes that have had the rows once.
+    long oldestServed();
+
+    /// Runs something when the node is at an epoch, or when it is clear that it does not get there in time.
+    /// Not within this call.
+    void whenAt(long epoch, Runnable then);
+}

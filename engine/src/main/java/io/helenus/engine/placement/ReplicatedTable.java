@@ -1,0 +1,80 @@
+package io.helenus.engine.placement;
+
+import io.helenus.engine.metrics.Counts;
+import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.options.ReadRepair;
+import io.helenus.engine.storage.TableStore;
+import java.util.UUID;
+
+/// A stored table as requests see it: which one it is, and whether it is served. Where its rows lie is known only
+/// here. Immutable; made when a statement is bound.
+public final class ReplicatedTable {
+    private final TableStore store;
+    private final KeyspaceReplicas replicas;
+    private final boolean hasStatic;
+    private final TableOptions options;
+
+    /// @param replicas of its keyspace
+    /// @param hasStatic whether its partitions may have static columns
+    public ReplicatedTable(
+            TableStore store, KeyspaceReplicas replicas, boolean hasStatic, TableOptions options) {
+        this.store = store;
+        this.replicas = replicas;
+        this.hasStatic = hasStatic;
+        this.options = options;
+    }
+
+    public TableStore store() {
+        return store;
+    }
+
+    public UUID id() {
+        return store.name().id();
+    }
+
+    public String keyspace() {
+        return store.name().keyspace();
+    }
+
+    /// Whether the other one has the same rows.
+    public boolean isSame(ReplicatedTable other) {
+        return store == other.store;
+    }
+
+    /// Whether replicas answer the same to a question about the other one. A statement that comes as text is bound each
+    /// time, so that the same table is seldom the same object.
+    public boolean isAskedAs(ReplicatedTable other) {
+        return isSame(other) && replicas == other.replicas && hasStatic == other.hasStatic;
+    }
+
+    public KeyspaceReplicas replicas() {
+        return replicas;
+    }
+
+    public boolean hasStatic() {
+        return hasStatic;
+    }
+
+    /// Whether replicas that lack what a read has found are told before it is answered.
+    public boolean repairsReads() {
+        return options.readRepair() == ReadRepair.BLOCKING;
+    }
+
+    /// After how long a read asks one more replica, or [SpeculativeRetryDelay#NEVER].
+    public long retryNanos(long timeoutNanos) {
+        return SpeculativeRetryDelay.nanos(
+                options.speculativeRetry(), store.metrics().reads(), timeoutNanos);
+    }
+
+    /// For which deletions stay.
+    public int graceSeconds() {
+        return options.gcGraceSeconds();
+    }
+
+    /// What its requests cost.
+    ///
+    /// @param slot of the thread that counts
+    public Counts counts(int slot) {
+        return store.metrics().counts(slot);
+    }
+}

@@ -1,0 +1,96 @@
+package io.helenus.engine.query.selector;
+
+import io.helenus.engine.schema.ColumnKind;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.HiddenCells;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.sstable.model.RowReader;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The columns whose values a statement needs. Each has an index here; those that are stored in cells
+/// have a slot of the row reader besides. Filled while a statement is bound, then left alone.
+public final class FetchedColumns {
+    private final TableSchema table;
+    private final HiddenCells hidden;
+    private final List<ColumnSchema> columns = new ArrayList<>();
+    private int[] slotOfColumnId;
+    private int slots;
+    private boolean statics;
+
+    public FetchedColumns(TableSchema table, HiddenCells hidden) {
+        this.table = table;
+        this.hidden = hidden;
+        slotOfColumnId = new int[table.nextColumnId()];
+        for (int id = 0; id < slotOfColumnId.length; id++) {
+            slotOfColumnId[id] =
+                    table.columnById(id) == null ? RowReader.DROPPED : RowReader.UNWANTED;
+        }
+    }
+
+    /// Index of the column, which is added if it is new.
+    public int add(ColumnSchema column) {
+        int known = columns.indexOf(column);
+        if (known >= 0) {
+            return known;
+        }
+        columns.add(column);
+        if (!column.isPrimaryKey()) {
+            slotOfColumnId[column.id()] = slots++;
+            statics |= column.kind() == ColumnKind.STATIC;
+        }
+        return columns.size() - 1;
+    }
+
+    public TableSchema table() {
+        return table;
+    }
+
+    /// The column by which alone rows are there, see [RowReader#decidedBy].
+    public int deciding() {
+        return hidden.deciding();
+    }
+
+    /// Whether rows may have elements, wanted or not.
+    public boolean mayHaveElements() {
+        return table.hasMultiCell() || hidden.hasElements();
+    }
+
+    public ColumnSchema get(int index) {
+        return columns.get(index);
+    }
+
+    public boolean has(ColumnSchema column) {
+        return columns.contains(column);
+    }
+
+    public int size() {
+        return columns.size();
+    }
+
+    /// Slot of a static or regular column.
+    public int slot(int index) {
+        return slotOfColumnId[columns.get(index).id()];
+    }
+
+    public int[] slotOfColumnId() {
+        return slotOfColumnId;
+    }
+
+    public int slots() {
+        return slots;
+    }
+
+    /// Ids of the stored columns, ascending.
+    public int[] storedIds() {
+        return columns.stream()
+                .filter(column -> !column.isPrimaryKey())
+                .mapToInt(ColumnSchema::id)
+                .sorted()
+                .toArray();
+    }
+
+    public boolean hasStatics() {
+        return statics;
+    }
+}

@@ -1,0 +1,59 @@
+package io.helenus.engine.query.selector;
+
+import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.json.JsonWriter;
+import io.helenus.engine.query.term.ColumnSpec;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.NativeType;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What SELECT JSON makes of a row: an object with a member for each item of the select list.
+public final class JsonObject implements ScalarFunction {
+    private final List<CqlType> types = new ArrayList<>();
+    private final List<byte[]> names = new ArrayList<>();
+
+    public JsonObject(List<ColumnSpec> items) {
+        for (ColumnSpec item : items) {
+            types.add(item.type());
+            names.add(JsonWriter.name(item.name()));
+        }
+    }
+
+    @Override
+    public String name() {
+        return "[json]";
+    }
+
+    @Override
+    public List<CqlType> argumentTypes() {
+        return List.copyOf(types);
+    }
+
+    @Override
+    public CqlType returnType() {
+        return NativeType.TEXT;
+    }
+
+    @Override
+    public boolean isPure() {
+        return true;
+    }
+
+    @Override
+    public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
+        ByteWriter arena = evaluation.arena();
+        int at = arena.length();
+        arena.writeByte('{');
+        for (int i = 0; i < arguments.length; i++) {
+            JsonWriter.writeMember(i, names, arena);
+            Slice value = arguments[i];
+            JsonWriter.write(types.get(i), value.array(), value.offset(), value.length(), arena);
+        }
+        arena.writeByte('}');
+        out.set(arena.array(), at, arena.length() - at);
+    }
+}

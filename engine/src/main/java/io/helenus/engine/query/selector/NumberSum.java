@@ -1,0 +1,67 @@
+package io.helenus.engine.query.selector;
+
+import io.helenus.engine.query.function.Total;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.NativeType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/// `SUM(x)` and `AVG(x)`.
+final class NumberSum extends Aggregate {
+    private final Selector argument;
+    private final boolean average;
+
+    /// @param type of the result, one of which a [Total] is possible; the argument has its bytes
+    NumberSum(Selector argument, CqlType type, boolean average) {
+        super(type);
+        this.argument = argument;
+        this.average = average;
+    }
+
+    /// The types whose values can be added.
+    static List<CqlType> types() {
+        List<CqlType> all = new ArrayList<>();
+        for (NativeType type : NativeType.values()) {
+            if (Total.isPossible(type)) {
+                all.add(type);
+            }
+        }
+        return all;
+    }
+
+    /// The function for some types, as messages show it.
+    static String signatures(String function, List<CqlType> types) {
+        return types.stream()
+                .map(type ->
+                        "system.%s : (%s) -> %s"
+                                .formatted(function, type.cqlName(), type.cqlName()))
+                .collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public State start() {
+        Total total = Total.of((NativeType) type(), average);
+        return new State() {
+            private final Slice value = new Slice();
+
+            @Override
+            public void add(RowValues row) {
+                argument.evaluate(row, value);
+                total.add(value);
+            }
+
+            @Override
+            public void result(Evaluation evaluation, Slice out) {
+                total.result(evaluation, out);
+            }
+
+            @Override
+            public void reset() {
+                total.reset();
+            }
+        };
+    }
+}

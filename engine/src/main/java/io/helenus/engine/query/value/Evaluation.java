@@ -1,0 +1,128 @@
+package io.helenus.engine.query.value;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.udf.RequestCalls;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// What terms are evaluated with: the request's values, its time, and room for computed bytes. Reused
+/// from request to request by one thread.
+public final class Evaluation {
+    /// Of what is computed for one row or statement: a short text may ask for more than any heap has.
+    public static final int COMPUTED_BYTES_MAX = 32 << 20;
+
+    private final TimeUuids timeUuids;
+    private final ByteWriter arena = new ByteWriter(256);
+    private final Slice scratch = new Slice();
+    private BoundValues values = new BoundValues();
+    private long timestampMicros;
+    private long nowSeconds;
+    private long heldBytes;
+    private RequestCalls functionCalls = new RequestCalls(_ -> {});
+    private @Nullable Object owner;
+    private @Nullable Object made;
+
+    public Evaluation(TimeUuids timeUuids) {
+        this.timeUuids = timeUuids;
+    }
+
+    /// Starts a request; what was written to the arena before is gone.
+    public Evaluation start(BoundValues values, long timestampMicros, long nowSeconds) {
+        this.values = values;
+        this.timestampMicros = timestampMicros;
+        this.nowSeconds = nowSeconds;
+        owner = null;
+        made = null;
+        arena.clear();
+        heldBytes = 0;
+        return this;
+    }
+
+    /// Where calls of user-defined functions count from here on.
+    public void functionCalls(RequestCalls calls) {
+        functionCalls = calls;
+    }
+
+    public RequestCalls functionCalls() {
+        return functionCalls;
+    }
+
+    /// Goes on with the values of another statement of the same batch.
+    public void values(BoundValues values) {
+        this.values = values;
+        owner = null;
+        made = null;
+    }
+
+    /// What several terms need of the same values and only one has to make: the last such thing is kept.
+    ///
+    /// @param owner stands for it; always with the same maker
+    @SuppressWarnings("unchecked") // who asks with an owner has made it
+    public <T> T once(Object owner, Function<Evaluation, T> maker) {
+        if (made == null || !owner.equals(this.owner)) {
+            made = maker.apply(this);
+            this.owner = owner;
+        }
+        return (T) made;
+    }
+
+    public BoundValues values() {
+        return values;
+    }
+
+    /// What it holds on to: the last request's values, and the arena.
+    public long bytes() {
+        return (long) values.bytes() + arena.array().length;
+    }
+
+    /// Room for computed values, which are good until the next request. Its array changes when it
+    /// grows; slices of the old one stay good.
+    public ByteWriter arena() {
+        return arena;
+    }
+
+    /// Notes a value that something is about to be computed from.
+    ///
+    /// @return what to [#release] afterwards
+    /// @throws CqlException if those before it are too much: one value may be as large as it is stored
+    public int hold(Slice value) {
+        int bytes = Math.max(0, value.length());
+        requireRoom(Math.max(heldBytes, arena.length()));
+        heldBytes += bytes;
+        return bytes;
+    }
+
+    public void release(int bytes) {
+        heldBytes -= bytes;
+    }
+
+    /// @throws CqlException if so many bytes may not be computed
+    public static void requireRoom(long bytes) {
+        if (bytes > COMPUTED_BYTES_MAX) {
+            throw CqlException.invalid(
+                    "The values that are computed for one row have %d bytes or more, the limit is %d"
+                            .formatted(bytes, COMPUTED_BYTES_MAX));
+        }
+    }
+
+    /// For a value that is used at once.
+    public Slice scratch() {
+        return scratch;
+    }
+
+    /// The request's time: microseconds since 1970.
+    public long timestampMicros() {
+        return timestampMicros;
+    }
+
+    /// Decides expiry: seconds since 1970.
+    public long nowSeconds() {
+        return nowSeconds;
+    }
+
+    public TimeUuids timeUuids() {
+        return timeUuids;
+    }
+}

@@ -1,0 +1,253 @@
+package io.helenus.engine.repair;
+
+import io.helenus.engine.coordinator.read.ReadRound;
+import io.helenus.engine.coordinator.read.RepairRound;
+import io.helenus.engine.coordinator.read.ReplicaDiff;
+import io.helenus.engine.coordinator.request.BlockingWaiter;
+import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.paxos.PaxosStateRow;
+import io.helenus.engine.placement.ClusterReplicas;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.repair.ReplicaSyncException.Reason;
+import io.helenus.engine.replica.protocol.GracePeriod;
+import io.helenus.engine.replica.protocol.ReadRequest;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Copies the rows of token ranges to the nodes that lack them, for streaming and repair. Deletions and timestamps are
+/// preserved, so it is idempotent and may run alongside writes. It compares one page at a time, by digest as long as the
+/// nodes agree. Blocks, so it is for virtual threads.
+public final class ReplicaSync {
+    /// Called after each page. It may block to throttle the transfer, or throw to abort it.
+    @FunctionalInterface
+    public interface Pace {
+        /// @param bytes that nodes have returned
+        /// @param mutations of one partition each that a node lacked
+        void passed(long bytes, int mutations);
+    }
+
+    /// The nodes that take part, by host id.
+    ///
+    /// @param sources whose rows are copied
+    /// @param targets that receive what they lack; their own rows are copied to the other targets, too
+    /// @param fallback replicas that own the ranges, read wherever a node has a corrupt SSTable; if this is empty,
+    ///     corruption fails the sync
+    public record Nodes(Set<UUID> sources, Set<UUID> targets, Set<UUID> fallback) {}
+
+    /// Reduces what a target receives.
+    @FunctionalInterface
+    interface Filter {
+        /// @return null if nothing is left of the mutation
+        @Nullable ByteWriter apply(ReplicaNode target, ByteWriter mutation);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaSync.class);
+    private static final int ROWS_MAX = 1 << 16;
+    private static final int BYTES_MAX = 1 << 20;
+
+    private final ReplicaClient calls;
+    private final ClusterReplicas replicas;
+    private final StorageEngine storage;
+    private final DurabilityBarrier barrier;
+
+    public ReplicaSync(
+            ReplicaClient calls,
+            ClusterReplicas replicas,
+            StorageEngine storage,
+            DurabilityBarrier barrier) {
+        this.calls = calls;
+        this.replicas = replicas;
+        this.storage = storage;
+        this.barrier = barrier;
+    }
+
+    /// Starts a transfer whose result is to survive a power loss.
+    ///
+    /// @param targets host ids of all nodes that may receive rows
+    public SyncSession begin(Collection<UUID> targets) throws ReplicaSyncException {
+        return new SyncSession(barrier, live(targets));
+    }
+
+    /// Copies the rows of a table. They are durable only after [SyncSession#makeDurable].
+    ///
+    /// @throws ReplicaSyncException if a node fails; rows that were copied before stay
+    public void copyRows(UUID table, List<TokenRange> ranges, Nodes nodes, Pace pace)
+            throws ReplicaSyncException {
+        copy(table, ranges, nodes, (_, mutation) -> mutation, pace);
+    }
+
+    /// Copies the Paxos state of a keyspace. Call this before [#copyRows], so that the rows include every commit that
+    /// the copied state refers to.
+    ///
+    /// @param tables ids of the keyspace's tables
+    /// @param pending the targets that do not serve reads of these ranges yet
+    public void copyPaxosState(
+            Collection<UUID> tables,
+            List<TokenRange> ranges,
+            Nodes nodes,
+            Set<UUID> pending,
+            Pace pace)
+            throws ReplicaSyncException {
+        copy(PaxosStateRow.table(), ranges, nodes, new PaxosStateFilter(tables, pending), pace);
+    }
+
+    private void copy(UUID table, List<TokenRange> ranges, Nodes nodes, Filter filter, Pace pace)
+            throws ReplicaSyncException {
+        List<ReplicaNode> targets = live(nodes.targets());
+        Set<ReplicaNode> usual = new LinkedHashSet<>(targets);
+        usual.addAll(live(nodes.sources()));
+        SyncRanges left = new SyncRanges(ranges);
+        int bytesMax = Math.min(BYTES_MAX, calls.repairBytesMax());
+        Map<ReplicaNode, String> corrupt = new LinkedHashMap<>(); // in the next page
+        boolean isDigest = usual.size() > 1;
+        while (!left.isEmpty()) {
+            requireSameAddresses(usual);
+            ReadRequest question =
+                    new ReadRequest(
+                            table, ROWS_MAX, bytesMax, GracePeriod.ENDLESS, left.nextPage());
+            SyncPage page =
+                    new SyncPage(
+                            calls, storage, question, readable(usual, nodes, corrupt), isDigest);
+            SyncPage.Failure failure = page.read();
+            if (failure != null) {
+                if (!failure.isCorruption() || nodes.fallback().isEmpty()) {
+                    throw failure.toException();
+                }
+                // The node may hold the only copy of a write, so as little as possible is skipped.
+                if (!left.narrow()) {
+                    corrupt.put(failure.node(), failure.text());
+                    isDigest = false;
+                }
+                continue;
+            }
+            targets.stream().filter(corrupt::containsKey).forEach(page::assumeEmpty);
+            int written = isDigest ? 0 : write(table, missing(page.result(), targets, filter));
+            if (!isDigest || page.isSame()) {
+                left.advance(page.result());
+                if (corrupt.isEmpty()) {
+                    left.widen();
+                }
+                corrupt.forEach((node, text) -> logSkipped(table, node, text));
+                corrupt.clear();
+            }
+            isDigest = page.isSame();
+            pace.passed(page.bytes(), written);
+        }
+    }
+
+    /// A node can restart elsewhere between two pages, and another node can take its address.
+    private void requireSameAddresses(Set<ReplicaNode> nodes) throws ReplicaSyncException {
+        for (ReplicaNode node : nodes) {
+            ReplicaNode now = replicas.node(node.member().hostId());
+            if (!node.isSelf() && (now == null || !now.endpoint().equals(node.endpoint()))) {
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE, "%s is no longer at that address".formatted(node));
+            }
+        }
+    }
+
+    /// The nodes from which the next page is read.
+    private List<ReplicaNode> readable(
+            Set<ReplicaNode> usual, Nodes nodes, Map<ReplicaNode, String> corrupt)
+            throws ReplicaSyncException {
+        Set<ReplicaNode> readable = new LinkedHashSet<>(usual);
+        Set<UUID> sound = new LinkedHashSet<>(nodes.fallback());
+        corrupt.keySet().forEach(node -> sound.remove(node.member().hostId()));
+        if (sound.size() < nodes.fallback().size()) {
+            if (sound.isEmpty()) {
+                throw noSoundReplica(corrupt);
+            }
+            readable.addAll(live(sound));
+        }
+        readable.removeAll(corrupt.keySet());
+        return List.copyOf(readable);
+    }
+
+    private static ReplicaSyncException noSoundReplica(Map<ReplicaNode, String> corrupt) {
+        return new ReplicaSyncException(
+                Reason.NO_SOUND_REPLICA,
+                "No replica has a sound copy of some rows: %s. Restore the SSTable from a backup, or scrub or discard it on that node"
+                        .formatted(
+                                corrupt.entrySet().stream()
+                                        .map(each ->
+                                                each.getKey().endpoint() + " " + each.getValue())
+                                        .collect(Collectors.joining("; "))));
+    }
+
+    private void logSkipped(UUID table, ReplicaNode node, String text) {
+        if (calls.mayLog("corrupt " + node + " " + table)) {
+            LOG.warn(
+                    "{} has a corrupt SSTable ({}); the affected rows are streamed from the other replicas. Scrub or discard the file there, then run repair",
+                    node,
+                    text);
+        }
+    }
+
+    private List<ReplicaNode> live(Collection<UUID> hostIds) throws ReplicaSyncException {
+        List<ReplicaNode> nodes = new ArrayList<>();
+        for (UUID hostId : hostIds) {
+            ReplicaNode node = replicas.node(hostId);
+            if (node == null) {
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE, "The cluster has no node " + hostId);
+            }
+            if (!node.isUp()) {
+                throw new ReplicaSyncException(Reason.UNREACHABLE, "%s is down".formatted(node));
+            }
+            nodes.add(node);
+        }
+        return nodes;
+    }
+
+    private static List<ReplicaDiff.Missing> missing(
+            ReadRound.Result result, List<ReplicaNode> targets, Filter filter) {
+        List<ReplicaDiff.Missing> missing = new ArrayList<>();
+        for (ReplicaDiff.Missing each : new ReplicaDiff().compare(result)) {
+            ByteWriter mutation =
+                    targets.contains(each.replica())
+                            ? filter.apply(each.replica(), each.mutation())
+                            : null;
+            if (mutation != null) {
+                missing.add(new ReplicaDiff.Missing(each.replica(), mutation));
+            }
+        }
+        return missing;
+    }
+
+    /// @return the number of mutations
+    private int write(UUID table, List<ReplicaDiff.Missing> missing) throws ReplicaSyncException {
+        BlockingWaiter wakeup = new BlockingWaiter();
+        RepairRound round =
+                new RepairRound(
+                        calls, table, missing, node -> !barrier.isSupportedBy(node), wakeup);
+        while (!round.hasFailed() && round.beginStep()) {
+            wakeup.await(round::isOver);
+        }
+        if (round.hasFailed()) {
+            List<RepairRound.Failure> failures = round.failures();
+            throw new ReplicaSyncException(
+                    failures.stream().anyMatch(RepairRound.Failure::isRefusal)
+                            ? Reason.REJECTED
+                            : Reason.UNREACHABLE,
+                    failures.stream()
+                            .map(each ->
+                                    "%s did not take rows that it lacked: %s"
+                                            .formatted(each.replica(), each.reason()))
+                            .collect(Collectors.joining("; ")));
+        }
+        return missing.size();
+    }
+}

@@ -1,0 +1,53 @@
+package io.helenus.engine.repair;
+
+import io.helenus.engine.messaging.Timer;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/// Holds up virtual threads so that together they take no more bytes a second than allowed.
+public final class Throttle {
+    private static final long SECOND = 1_000_000_000;
+
+    private final long bytesPerSecond;
+    private final LongSupplier nanoTime;
+    private final Timer timer;
+    private long freeAtNanos; // guarded by this
+
+    /// @param bytesPerSecond 0 for as many as there are
+    public Throttle(long bytesPerSecond, LongSupplier nanoTime, Timer timer) {
+        this.bytesPerSecond = bytesPerSecond;
+        this.nanoTime = nanoTime;
+        this.timer = timer;
+        freeAtNanos = nanoTime.getAsLong();
+    }
+
+    /// Waits until the bytes have had their time.
+    public void passed(long bytes) {
+        if (bytesPerSecond == 0) {
+            return;
+        }
+        long left;
+        synchronized (this) {
+            long now = nanoTime.getAsLong();
+            long from = freeAtNanos - now > 0 ? freeAtNanos : now;
+            freeAtNanos = from + (long) ((double) bytes / bytesPerSecond * SECOND);
+            left = freeAtNanos - now;
+        }
+        pause(left);
+    }
+
+    public void pause(long nanos) {
+        Thread waiting = Thread.currentThread();
+        AtomicBoolean isOver = new AtomicBoolean();
+        timer.after(
+                nanos,
+                () -> {
+                    isOver.set(true);
+                    LockSupport.unpark(waiting);
+                });
+        while (!isOver.get()) {
+            LockSupport.park(this);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.helenus.engine.replica.protocol;
+
+import io.helenus.engine.index.IndexSearch;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/// What replicas are asked for: ranges of a table's keys. The answer is as [io.helenus.engine.replica.protocol]
+/// says. Integers are big-endian; `varint` is LEB128, unsigned.
+///
+/// | field        | type        | meaning                                                          |
+/// |--------------|-------------|------------------------------------------------------------------|
+/// | table        | 16          | its id                                                           |
+/// | rows         | u32         | after so many the answer to a range may end                      |
+/// | bytes        | u32         | after so many the answer may end                                 |
+/// | now          | u32         | seconds since 1970                                               |
+/// | grace        | u32         | seconds; what was deleted longer ago is left out, unless now is 0 |
+/// | ranges       | …           | to the end, as follows                                           |
+/// | direction    | u8          | 0 ascending, 1 descending; 2 for places that an index names, see |
+/// |              |             | [io.helenus.engine.index.PlaceCursor]; 3 ascending from within a  |
+/// |              |             | row                                                              |
+/// | start        | varint n, n | first key                                                        |
+/// | end          | varint n, n | the key after the last                                           |
+/// | row          | u32         | with direction 3: bytes of the start that are the row's key      |
+/// | index        | u32         | with direction 2: its id in the table                            |
+/// | kind         | u8          | with direction 2: 0 a range of terms, 1 one term, 2 the nearest  |
+/// |              |             | vectors                                                          |
+/// | from, to     | varint n, n | with direction 2: bounds of the postings; for the nearest vectors |
+/// |              |             | the other one, then u32 how many, u64 seconds since 1970         |
+public record ReadRequest(
+        UUID table, int rowsMax, int bytesMax, GracePeriod grace, List<KeyRange> ranges) {
+    private static final int DESCENDING = 1;
+    private static final int PLACES = 2;
+    private static final int WITHIN_ROW = 3;
+    private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
+    private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;
+
+    public ReadRequest {
+        ranges = List.copyOf(ranges);
+    }
+
+    public ByteBuffer encode() {
+        ByteWriter out = new ByteWriter(128);
+        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        out.writeInt(rowsMax).writeInt(bytesMax);
+        out.writeInt((int) grace.nowSeconds()).writeInt(grace.graceSeconds());
+        for (KeyRange range : ranges) {
+            IndexSearch search = range.search;
+            out.writeByte(direction(range));
+            out.writeVarint(range.start.length).writeBytes(range.start);
+            out.writeVarint(range.end.length).writeBytes(range.end);
+            if (range.rowBytes > 0) {
+                out.writeInt(range.rowBytes);
+            }
+            if (search != null) {
+                out.writeInt(search.index()).writeByte(search.kind().ordinal());
+                out.writeVarint(search.from().length).writeBytes(search.from());
+                out.writeVarint(search.to().length).writeBytes(search.to());
+            }
+        }
+        return ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+
+    private static int direction(KeyRange range) {
+        if (range.search != null) {
+            return PLACES;
+        }
+        if (range.rowBytes > 0) {
+            return WITHIN_ROW;
+        }
+        return range.reversed ? DESCENDING : 0;
+    }
+
+    /// @throws ReplicaFormatException if this is none
+    public static ReadRequest decode(ByteBuffer payload) {
+        ByteBuffer in = payload.duplicate();
+        if (in.remaining() < HEADER_BYTES) {
+            throw new ReplicaFormatException("A question of %d bytes".formatted(in.remaining()));
+        }
+        UUID table = new UUID(in.getLong(), in.getLong());
+        int rowsMax = in.getInt();
+        int bytesMax = in.getInt();
+        GracePeriod grace = new GracePeriod(Integer.toUnsignedLong(in.getInt()), in.getInt());
+        List<KeyRange> ranges = new ArrayList<>();
+        while (in.hasRemaining()) {
+            int direction = in.get();
+            byte[] start = bytes(in);
+            byte[] end = bytes(in);
+            IndexSearch search = direction == PLACES ? search(in) : null;
+            int rowBytes = direction == WITHIN_ROW ? rowBytes(in, start) : 0;
+            ranges.add(new KeyRange(start, end, direction == DESCENDING, search, rowBytes));
+        }
+        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges);
+    }
+
+    private static int rowBytes(ByteBuffer in, byte[] start) {
+        int bytes = in.remaining() < Integer.BYTES ? 0 : in.getInt();
+        if (bytes <= 0 || bytes > start.length - RowKeys.COLUMN_ID_BYTES) {
+            throw new ReplicaFormatException(
+                    "A question begins at a key of %d bytes, in a row of %d"
+                            .formatted(start.length, bytes));
+        }
+        return bytes;
+    }
+
+    private static IndexSearch search(ByteBuffer in) {
+        if (in.remaining() <= Integer.BYTES) {
+            throw new ReplicaFormatException("A question ends within a search");
+        }
+        int index = in.getInt();
+        int kind = in.get();
+        if (kind < 0 || kind >= KINDS.length) {
+            throw new ReplicaFormatException("A search of kind " + kind);
+        }
+        return IndexSearch.of(index, bytes(in), bytes(in), KINDS[kind]);
+    }
+
+    private static byte[] bytes(ByteBuffer in) {
+        int length = 0;
+        int shift = 0;
+        byte b;
+        do {
+            if (!in.hasRemaining() || shift > 21) {
+                throw new ReplicaFormatException("A question ends within a length");
+            }
+            b = in.get();
+            length |= (b & 0x7f) << shift;
+            shift += 7;
+        } while (b < 0);
+        if (length > in.remaining()) {
+            throw new ReplicaFormatException(
+                    "A key of %d bytes in a question with %d left"
+                            .formatted(length, in.remaining()));
+        }
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,204 @@
+package io.helenus.engine.replica.protocol;
+
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+
+/// Shows a section of an answer as the cursor that it was made from (layout: see the package). One thread.
+public final class ReadResponseCursor implements RowCursor {
+    private static final Kind[] KINDS = {
+        Kind.END, Kind.ROW, Kind.COLUMN_DELETION, Kind.ELEMENT, Kind.BOUNDARY
+    };
+
+    private final byte[] array;
+    private final boolean reversed;
+    private final int end;
+    private final ByteWriter key = new ByteWriter(256);
+    private final ByteWriter wanted = new ByteWriter(0);
+    private boolean isSkipping;
+    private boolean isBegun;
+    private int at;
+    private Kind kind = Kind.END;
+    private boolean isOver;
+    private int valueOffset;
+    private int valueLength;
+    private long beforeTimestamp = NO_DELETION;
+    private int beforeTime;
+    private long afterTimestamp = NO_DELETION;
+    private int afterTime;
+
+    ReadResponseCursor(byte[] array, int offset, int length, boolean reversed) {
+        this.array = array;
+        this.reversed = reversed;
+        at = offset;
+        end = offset + length;
+    }
+
+    @Override
+    public Kind next() {
+        try {
+            while (!isOver) {
+                step();
+                if (!isOver && isSkipping) {
+                    int order =
+                            RowKeys.compare(
+                                    key.array(),
+                                    0,
+                                    key.length(),
+                                    wanted.array(),
+                                    0,
+                                    wanted.length());
+                    if (reversed ? order >= 0 : order < 0) {
+                        continue;
+                    }
+                }
+                break;
+            }
+        } catch (IndexOutOfBoundsException e) {
+            throw new ReplicaFormatException("An answer ends within an item", e);
+        }
+        isSkipping = false;
+        return kind;
+    }
+
+    private void step() {
+        int number = array[at++];
+        beforeTimestamp = afterTimestamp;
+        beforeTime = afterTime;
+        if ((number & ReadResponseWriter.DELETION) != 0) {
+            afterTimestamp = ByteWriter.getLong(array, at);
+            afterTime = ByteWriter.getInt(array, at + Long.BYTES);
+            at += Long.BYTES + Integer.BYTES;
+        }
+        int item = number & ~ReadResponseWriter.DELETION & 0xff;
+        if (item == ReadResponseWriter.BEGIN) {
+            if (isBegun) {
+                throw new ReplicaFormatException("An answer begins twice");
+            }
+            isBegun = true;
+            step();
+            return;
+        }
+        isBegun = true;
+        if (item != ReadResponseWriter.BOUNDARY) {
+            beforeTimestamp = afterTimestamp;
+            beforeTime = afterTime;
+        }
+        valueLength = 0;
+        if (item == ReadResponseWriter.END) {
+            isOver = true;
+            kind = Kind.END;
+            return;
+        }
+        readKey();
+        if (item > ReadResponseWriter.BOUNDARY) {
+            throw new ReplicaFormatException("Item %d of an answer is unknown".formatted(item));
+        }
+        kind = KINDS[item];
+        if (kind != Kind.BOUNDARY) {
+            valueLength = length();
+            valueOffset = at;
+            at += valueLength;
+            if (valueLength == 0) {
+                throw new ReplicaFormatException("An entry of an answer has no value");
+            }
+        }
+    }
+
+    private void readKey() {
+        int shared = number();
+        int rest = length();
+        if (shared > key.length()) {
+            throw new ReplicaFormatException(
+                    "A key shares %d bytes with one of %d".formatted(shared, key.length()));
+        }
+        key.setLength(shared).writeBytes(array, at, rest);
+        at += rest;
+    }
+
+    /// Of bytes that follow.
+    private int length() {
+        int length = number();
+        if (length > end - at) {
+            throw new ReplicaFormatException(
+                    "A length of %d in an answer with %d bytes left".formatted(length, end - at));
+        }
+        return length;
+    }
+
+    private int number() {
+        int value = 0;
+        for (int shift = 0; shift < Integer.SIZE; shift += 7) {
+            byte b = array[at++];
+            value |= (b & 0x7f) << shift;
+            if (b >= 0 && value >= 0) {
+                return value;
+            }
+        }
+        throw new ReplicaFormatException("A number of an answer is too large");
+    }
+
+    @Override
+    public Kind kind() {
+        return kind;
+    }
+
+    @Override
+    public void skipTo(byte[] to, int offset, int length) {
+        wanted.clear().writeBytes(to, offset, length);
+        isSkipping = true;
+    }
+
+    @Override
+    public byte[] keyArray() {
+        return key.array();
+    }
+
+    @Override
+    public int keyOffset() {
+        return 0;
+    }
+
+    @Override
+    public int keyLength() {
+        return key.length();
+    }
+
+    @Override
+    public byte[] valueArray() {
+        return array;
+    }
+
+    @Override
+    public int valueOffset() {
+        return valueOffset;
+    }
+
+    @Override
+    public int valueLength() {
+        return valueLength;
+    }
+
+    @Override
+    public long beforeTimestamp() {
+        return beforeTimestamp;
+    }
+
+    @Override
+    public int beforeDeletionTime() {
+        return beforeTime;
+    }
+
+    @Override
+    public long afterTimestamp() {
+        return afterTimestamp;
+    }
+
+    @Override
+    public int afterDeletionTime() {
+        return afterTime;
+    }
+
+    @Override
+    public void close() {}
+}

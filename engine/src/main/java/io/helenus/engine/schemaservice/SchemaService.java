@@ -1,0 +1,381 @@
+package io.helenus.engine.schemaservice;
+
+import io.helenus.cql.ast.SchemaStatement;
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlanner;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.metadatalog.MetadataHistory;
+import io.helenus.engine.metadatalog.SchemaListener;
+import io.helenus.engine.metadatalog.SchemaStore;
+import io.helenus.engine.node.NodeMetadata;
+import io.helenus.engine.node.tables.PeerTableSource;
+import io.helenus.engine.query.SchemaAuthority;
+import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaChange;
+import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ddl.DdlAnalyzer;
+import io.helenus.engine.schema.ddl.DdlContext;
+import io.helenus.engine.schema.ddl.DdlPlan;
+import io.helenus.engine.schema.ddl.FunctionSupport;
+import io.helenus.engine.schema.ddl.ViewSupport;
+import io.helenus.engine.schema.system.AttachedIndexesTable;
+import io.helenus.engine.schema.system.CacheKeyTables;
+import io.helenus.engine.schema.system.CompactionTables;
+import io.helenus.engine.schema.system.IndexFilesTable;
+import io.helenus.engine.schema.system.NodeViews;
+import io.helenus.engine.schema.system.PendingHintsTable;
+import io.helenus.engine.schema.system.PropertiesTable;
+import io.helenus.engine.schema.system.QueriesTable;
+import io.helenus.engine.schema.system.SnapshotsTable;
+import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.schema.system.TableViews;
+import io.helenus.engine.transport.EventSink;
+import io.helenus.engine.transport.ServerEvent;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The node's schema, which is what its cluster agreed on: proposes DDL statements, answers who made them,
+/// and sees to what follows from a change: tables are opened, altered and dropped, clients hear of it. Any
+/// thread, if nothing else is said.
+public final class SchemaService implements SchemaAuthority, SchemaListener {
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaService.class);
+
+    /// Others take milliseconds. Drivers wait for those that need longer, as they look for agreement themselves.
+    private static final long AGREEMENT_NANOS = TimeUnit.MILLISECONDS.toNanos(800);
+
+    private static final long MAJORITY_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
+    private static final int DEFAULT_REPLICATION_FACTOR = 1;
+
+    private final NodeMetadata metadata;
+    private final SchemaStore store;
+    private final StoredTables tables;
+    private final EventSink events;
+    private final LongSupplier wallMicros;
+    private final Supplier<UUID> tableIds;
+    private final boolean allowUnsafeExpiration;
+    private final FunctionSupport functions;
+    private final ViewSupport views;
+
+    // Of the thread that applies what was agreed on.
+    private long failedEpoch = -1;
+    private @Nullable RuntimeException applyFailure;
+
+    private SchemaService(
+            NodeMetadata metadata,
+            StoredTables tables,
+            EventSink events,
+            LongSupplier wallMicros,
+            Supplier<UUID> tableIds,
+            boolean allowUnsafeExpiration,
+            FunctionSupport functions,
+            ViewSupport views) {
+        this.functions = functions;
+        this.views = views;
+        this.metadata = metadata;
+        store = metadata.newSchemaStore();
+        this.tables = tables;
+        this.events = events;
+        this.wallMicros = wallMicros;
+        this.tableIds = tableIds;
+        this.allowUnsafeExpiration = allowUnsafeExpiration;
+    }
+
+    /// Opens all tables of the schema.
+    ///
+    /// @throws IOException if the directory cannot be read
+    public static SchemaService open(
+            NodeMetadata metadata,
+            StoredTables tables,
+            LongSupplier wallMicros,
+            TimeUuids uuids,
+            EventSink events,
+            boolean allowUnsafeExpiration,
+            FunctionSupport functions,
+            ViewSupport views)
+            throws IOException {
+        SchemaService schema =
+                new SchemaService(
+                        metadata,
+                        tables,
+                        events,
+                        wallMicros,
+                        () -> new UUID(uuids.nextMostSignificant(), uuids.leastSignificant()),
+                        allowUnsafeExpiration,
+                        functions,
+                        views);
+        tables.openAll(schema.current());
+        tables.openOwn(schema.current());
+        List<MetadataHistory.Dropped> dropped = metadata.dropped(schema.store);
+        tables.openHalfDropped(dropped);
+        tables.expectLog(schema.current(), dropped);
+        schema.store.addListener(schema);
+        metadata.service().addListener((_, after) -> schema.install(after));
+        return schema;
+    }
+
+    /// After a replay: a snapshot of a table whose drop is finished now has all of it.
+    public void afterReplay() throws IOException {
+        if (tables.finishDrops()) {
+            metadata.service().cleanedUp();
+        }
+        tables.finishTruncations();
+        if (metadata.hasOthers()) {
+            tables.createOwn(current());
+        } else {
+            tables.createBatchlog(current());
+        }
+    }
+
+    /// Has the tables of `system_traces` be there; waits for it.
+    public void requireTraces() {
+        for (TableSchema table : SystemSchema.traces()) {
+            if (!tables.has(table)) {
+                metadata.apply(() -> tables.createTraces(current()));
+                return;
+            }
+        }
+    }
+
+    /// What `system_views` has.
+    public static List<TableSchema> views() {
+        List<TableSchema> views = new ArrayList<>(NodeViews.definitions());
+        views.addAll(TableViews.definitions());
+        views.addAll(CacheKeyTables.definitions());
+        views.add(PropertiesTable.definition());
+        views.add(CompactionTables.SSTABLE_TASKS);
+        views.add(SnapshotsTable.definition());
+        views.add(QueriesTable.definition());
+        views.add(PendingHintsTable.definition());
+        views.add(AttachedIndexesTable.definition());
+        views.add(IndexFilesTable.definition());
+        views.addAll(PeerTableSource.definitions());
+        return views;
+    }
+
+    @Override
+    public Schema current() {
+        return store.schema();
+    }
+
+    public NodeMetadata metadata() {
+        return metadata;
+    }
+
+    public UUID hostId() {
+        return metadata.identity().hostId();
+    }
+
+    public List<Long> tokens() {
+        return metadata.tokens();
+    }
+
+    /// What was agreed on becomes what is served; a failure is told to whoever asked for the change.
+    private void install(ClusterState state) {
+        try {
+            if (state.nodes().size() > 1) {
+                tables.createOwn(current());
+            }
+            var _ = store.install(state.schema());
+        } catch (RuntimeException e) {
+            LOG.error("The schema of epoch {} could not be applied whole", state.epoch(), e);
+            failedEpoch = state.epoch();
+            applyFailure = e;
+        }
+    }
+
+    @Override
+    public CompletionStage<Applied> apply(
+            SchemaStatement statement, @Nullable String currentKeyspace) {
+        Definition definition = new Definition(statement, currentKeyspace);
+        if (statement instanceof SchemaStatement.CreateFunction
+                || statement instanceof SchemaStatement.CreateView) {
+            // Functions are compiled here, where that may take its time: the result is known when
+            // the
+            // change is planned.
+            try {
+                var _ = definition.plan(metadata.service().state());
+            } catch (CqlException _) {
+                // Told when it is planned for all nodes, if it is still so then.
+            }
+        }
+        if (!lacksMajority()) {
+            return propose(definition);
+        }
+        // A node that has just started may not have heard of the others yet. Where something was
+        // agreed on meanwhile, there is a majority.
+        ClusterMetadata cluster = metadata.service();
+        return cluster.reached(cluster.epoch() + 1, MAJORITY_NANOS)
+                .handle((_, silence) -> silence != null && lacksMajority())
+                .thenCompose(isHopeless ->
+                        isHopeless
+                                ? CompletableFuture.failedStage(unavailable(withoutMajority()))
+                                : propose(definition));
+    }
+
+    private CompletionStage<Applied> propose(Definition definition) {
+        return metadata.service()
+                .propose(definition)
+                .thenCompose(outcome -> answer(outcome, definition.plan()));
+    }
+
+    private boolean lacksMajority() {
+        int members = metadata.service().state().members().size();
+        return members - metadata.service().membersDown().size() <= members / 2;
+    }
+
+    private Outcome.Unavailable withoutMajority() {
+        List<ClusterNode> down = metadata.service().membersDown();
+        int members = metadata.service().state().members().size();
+        return new Outcome.Unavailable(
+                "%d of %d metadata members have to agree, and these are down: %s"
+                        .formatted(members / 2 + 1, members, down),
+                down);
+    }
+
+    /// A DDL statement, planned anew for each state that it is tried on.
+    private final class Definition implements ClusterPlanner {
+        private final SchemaStatement statement;
+        private final @Nullable String currentKeyspace;
+        private volatile @Nullable DdlPlan plan; // the last one, which is the one that counts
+
+        Definition(SchemaStatement statement, @Nullable String currentKeyspace) {
+            this.statement = statement;
+            this.currentKeyspace = currentKeyspace;
+        }
+
+        @Override
+        public @Nullable ClusterTransformation plan(ClusterState state) {
+            if (state.node(hostId()) == null) {
+                throw CqlException.invalid(
+                        "Node %s is no node of this cluster any more".formatted(hostId()));
+            }
+            Map<String, Integer> nodes = new HashMap<>();
+            for (ClusterNode node : state.nodes().values()) {
+                nodes.merge(node.location().dataCenter(), 1, Integer::sum);
+            }
+            DdlContext context =
+                    new DdlContext(
+                            nodes,
+                            DEFAULT_REPLICATION_FACTOR,
+                            wallMicros,
+                            tableIds,
+                            allowUnsafeExpiration,
+                            functions,
+                            views);
+            Schema schema = state.schema();
+            DdlPlan made = new DdlAnalyzer(schema, context, currentKeyspace).analyze(statement);
+            SchemaTransformation transformation = made.transformation();
+            if (transformation != null) {
+                tables.requireUsable(schema, schema.apply(transformation));
+            }
+            plan = made;
+            return transformation == null
+                    ? null
+                    : new ClusterTransformation.ChangeSchema(transformation);
+        }
+
+        @Nullable DdlPlan plan() {
+            return plan;
+        }
+    }
+
+    private CompletionStage<Applied> answer(Outcome outcome, @Nullable DdlPlan plan) {
+        List<String> warnings = plan == null ? List.of() : plan.warnings();
+        return switch (outcome) {
+            case Outcome.Committed(long epoch, _) -> {
+                SchemaTransformation transformation = plan == null ? null : plan.transformation();
+                SchemaChange change = transformation == null ? null : transformation.change();
+                RuntimeException failure = applyFailure;
+                if (failedEpoch == epoch && failure != null) {
+                    yield CompletableFuture.failedStage(failure);
+                }
+                yield metadata.service()
+                        .agreed(epoch, AGREEMENT_NANOS)
+                        .thenApply(silent -> new Applied(change, withSilent(warnings, silent)));
+            }
+            case Outcome.Unchanged _ ->
+                    CompletableFuture.completedStage(new Applied(null, warnings));
+            case Outcome.Refused refused ->
+                    CompletableFuture.failedStage(
+                            refused.why() instanceof CqlException why
+                                    ? why
+                                    : CqlException.invalid(
+                                            String.valueOf(refused.why().getMessage())));
+            case Outcome.Unavailable unavailable ->
+                    CompletableFuture.failedStage(unavailable(unavailable));
+            case Outcome.Unknown(String why, _) ->
+                    CompletableFuture.failedStage(
+                            new CqlException(
+                                    ErrorCode.SERVER_ERROR,
+                                    ("It is not known whether the schema was changed, and it may be"
+                                                    + " changed later: %s. Look at the schema before"
+                                                    + " you try again")
+                                            .formatted(why)));
+        };
+    }
+
+    private CqlException unavailable(Outcome.Unavailable outcome) {
+        ClusterState state = metadata.service().state();
+        int members = state.members().size();
+        String text = "The schema was not changed: " + outcome.why();
+        LOG.warn("{}", text);
+        if (outcome.silent().isEmpty()) {
+            return new CqlException(ErrorCode.SERVER_ERROR, text);
+        }
+        return new CqlException.Unavailable(
+                ConsistencyLevel.QUORUM.code(),
+                members / 2 + 1,
+                Math.max(0, members - outcome.silent().size()),
+                text);
+    }
+
+    private static List<String> withSilent(List<String> warnings, List<ClusterNode> silent) {
+        if (silent.isEmpty()) {
+            return warnings;
+        }
+        List<String> all = new ArrayList<>(warnings);
+        for (ClusterNode node : silent) {
+            all.add("Node %s has not said that it has the new schema".formatted(node.endpoint()));
+        }
+        return all;
+    }
+
+    @Override
+    public void schemaWillChange(Schema before, Schema after) {
+        tables.prepare(before, after);
+    }
+
+    @Override
+    public void schemaChanged(Schema before, Schema after, List<SchemaChange> changes) {
+        tables.dropGone(before, after);
+        for (SchemaChange change : changes) {
+            events.publish(
+                    new ServerEvent.SchemaChange(
+                            ServerEvent.Change.valueOf(change.kind().name()),
+                            ServerEvent.Target.valueOf(change.target().name()),
+                            change.keyspace(),
+                            change.name(),
+                            change.argumentTypes()));
+        }
+    }
+}

@@ -1,0 +1,433 @@
+package io.helenus.engine.schemaservice;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.NewerVersionException;
+import io.helenus.engine.index.ColumnIndex;
+import io.helenus.engine.metadatalog.MetadataHistory;
+import io.helenus.engine.node.NodeCompaction;
+import io.helenus.engine.node.OperationsOptions;
+import io.helenus.engine.schema.FileOptions;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.describe.SnapshotText;
+import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.storage.LogOrigin;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableBackup;
+import io.helenus.engine.storage.TableName;
+import io.helenus.engine.storage.TableSettings;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.manifest.ManifestException;
+import io.helenus.engine.view.TableViews;
+import io.helenus.sstable.file.SSTableVersionException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The tables of the schema in this node's storage: opens, alters and drops what storage and compaction
+/// have of them, as the schema says. Of the system keyspaces only [SystemSchema#stored] are there.
+///
+/// Of the thread that starts the node, and then of the one that applies what was agreed on; only
+/// [#requireUsable] is for any.
+public final class StoredTables {
+    private static final Logger LOG = LoggerFactory.getLogger(StoredTables.class);
+
+    private final StorageEngine storage;
+    private final NodeCompaction compaction;
+    private final OperationsOptions options;
+
+    /// Whose files the last process had not removed when it ended.
+    private final List<TableSchema> halfDropped = new ArrayList<>();
+
+    public StoredTables(
+            StorageEngine storage, NodeCompaction compaction, OperationsOptions options) {
+        this.storage = storage;
+        this.compaction = compaction;
+        this.options = options;
+    }
+
+    @SuppressWarnings("ArrayRecordComponent") // nobody compares them
+    private record Headers(TableSchema table, byte[] usual) implements TableSettings.Headers {
+        @Override
+        public byte[] get() {
+            return usual;
+        }
+
+        @Override
+        public byte[] withDropped() {
+            return SchemaHeader.encodeWithDropped(table);
+        }
+    }
+
+    private static boolean isStored(KeyspaceSchema keyspace) {
+        return !SchemaNames.isSystem(keyspace.name());
+    }
+
+    /// At the start of the node. One whose manifest is damaged is not served.
+    void openAll(Schema schema) throws IOException {
+        for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
+            if (!isStored(keyspace)) {
+                continue;
+            }
+            storage.makeKeyspace(keyspace.name());
+            for (TableSchema table : keyspace.tables().values()) {
+                try {
+                    if (!storage.hasFiles(name(table))) {
+                        LOG.warn(
+                                "Table {} has no files, and begins with what the commit log has of it."
+                                        + " If it had some: end the node, put them back, start again",
+                                table);
+                    }
+                    open(table, keyspace);
+                } catch (ManifestException e) {
+                    LOG.error("Table {} is not served: {}", table, e.getMessage(), e);
+                }
+            }
+            followBases(keyspace);
+        }
+    }
+
+    /// From now on who writes to a table writes to its materialized views, too.
+    private void followBases(KeyspaceSchema keyspace) {
+        for (TableSchema table : keyspace.tables().values()) {
+            TableStore store = storage.table(table.id());
+            if (store != null) {
+                List<TableSchema> views = keyspace.viewsOf(table);
+                store.followedBy(views.isEmpty() ? null : new TableViews(table, views));
+            }
+        }
+    }
+
+    /// At the start of the node: tables of its own that it has used before.
+    void openOwn(Schema schema) throws IOException {
+        for (TableSchema table : SystemSchema.stored()) {
+            if (storage.hasFiles(name(table))) {
+                open(
+                        table,
+                        keyspace(schema, table)); // without what it has promised it may not go on
+            }
+        }
+    }
+
+    /// Among other nodes it needs them all.
+    void createOwn(Schema schema) {
+        createOwn(schema, SystemSchema.stored());
+    }
+
+    /// Somebody wants to know what is done for a request.
+    void createTraces(Schema schema) {
+        createOwn(schema, SystemSchema.traces());
+    }
+
+    /// Long writes to tables with materialized views are noted in the batchlog.
+    void createBatchlog(Schema schema) {
+        boolean hasViews =
+                schema.keyspaces().values().stream()
+                        .anyMatch(each ->
+                                each.tables().values().stream().anyMatch(TableSchema::isView));
+        if (hasViews) {
+            createOwn(schema, List.of(SystemSchema.batches()));
+        }
+    }
+
+    /// Any thread.
+    boolean has(TableSchema table) {
+        return storage.table(table.id()) != null;
+    }
+
+    private void createOwn(Schema schema, List<TableSchema> wanted) {
+        for (TableSchema table : wanted) {
+            if (storage.table(table.id()) == null) {
+                KeyspaceSchema keyspace = keyspace(schema, table);
+                makeDirectory(keyspace);
+                try {
+                    create(table, keyspace);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(
+                            "Table %s could not be created".formatted(table), e);
+                }
+            }
+        }
+    }
+
+    private static KeyspaceSchema keyspace(Schema schema, TableSchema table) {
+        KeyspaceSchema keyspace = schema.keyspace(table.keyspace());
+        if (keyspace == null) {
+            throw new IllegalStateException("The schema lacks the keyspace " + table.keyspace());
+        }
+        return keyspace;
+    }
+
+    /// Then those that were dropped when the last process ended, before it had removed their files: so that
+    /// the log's part of them is replayed.
+    void openHalfDropped(Collection<MetadataHistory.Dropped> halfway) {
+        for (MetadataHistory.Dropped dropped : halfway) {
+            TableSchema table = dropped.table();
+            if (!isStored(dropped.keyspace())) {
+                continue;
+            }
+            try {
+                TableStore opened =
+                        storage.openDropped(name(table), settings(table, dropped.keyspace()));
+                if (opened != null) {
+                    halfDropped.add(table);
+                }
+            } catch (NewerVersionException | SSTableVersionException e) {
+                throw e;
+            } catch (ManifestException e) {
+                LOG.warn("The dropped table {} is removed unread: {}", table, e.getMessage());
+                halfDropped.add(table);
+            } catch (IOException | RuntimeException e) {
+                LOG.error("What is left of the dropped table {} cannot be removed", table, e);
+            }
+        }
+    }
+
+    /// Has a commit log that is not of this schema end the start.
+    void expectLog(Schema schema, Collection<MetadataHistory.Dropped> dropped) {
+        Set<UUID> ids = new HashSet<>();
+        dropped.forEach(each -> ids.add(each.table().id()));
+        storage.expectLogOf(new LogOrigin(schema.epoch(), ids));
+    }
+
+    /// Removes them, after a replay: a snapshot of one then has all of it.
+    ///
+    /// @return whether nothing is left; if not, the next start tries it again
+    boolean finishDrops() throws IOException {
+        boolean done = true;
+        for (TableSchema table : halfDropped) {
+            drop(table);
+            done &= !storage.hasFiles(name(table));
+        }
+        halfDropped.clear();
+        return done;
+    }
+
+    /// Truncates the views of tables that were truncated when the last process ended. After a replay, before anybody writes.
+    void finishTruncations() {
+        for (TableStore table : storage.tables()) {
+            for (UUID id : table.truncationsToFollow()) {
+                TableStore view = storage.table(id);
+                if (view != null) {
+                    truncate(view);
+                }
+            }
+        }
+    }
+
+    private static void truncate(TableStore view) {
+        try {
+            view.truncate().join();
+        } catch (CompletionException e) {
+            LOG.error("Materialized view {} may have rows that its table has lost", view, e);
+        }
+    }
+
+    private static TableName name(TableSchema table) {
+        return new TableName(table.id(), table.keyspace(), table.name());
+    }
+
+    private void open(TableSchema table, KeyspaceSchema keyspace) throws IOException {
+        TableStore opened = storage.openTable(name(table), settings(table, keyspace));
+        alterCompaction(opened, keyspace, table);
+    }
+
+    private void create(TableSchema table, KeyspaceSchema keyspace) throws IOException {
+        TableStore created = storage.createTable(name(table), settings(table, keyspace));
+        alterCompaction(created, keyspace, table);
+    }
+
+    /// Options that an earlier release took and this one cannot use must not keep the node down.
+    private void alterCompaction(TableStore opened, KeyspaceSchema keyspace, TableSchema table) {
+        try {
+            compaction.alter(opened, keyspace, table);
+        } catch (RuntimeException e) {
+            LOG.error("Table {} is not compacted: its options cannot be used", table, e);
+        }
+    }
+
+    private TableSettings settings(TableSchema table, KeyspaceSchema keyspace) {
+        return new TableSettings(
+                FileOptions.of(table),
+                new Headers(table, SchemaHeader.encode(table)),
+                table.dropped().isEmpty() ? null : table.droppedCells(),
+                keyspace.durableWrites(),
+                table.options().memtableFlushPeriodMillis(),
+                new TableBackup(
+                        () -> SnapshotText.of(table, keyspace),
+                        options.autoSnapshot() && table.options().allowAutoSnapshot(),
+                        options.autoSnapshotTimeToLive(),
+                        table.options().incrementalBackups()),
+                ColumnIndex.stored(table));
+    }
+
+    /// What is logged once comes back at each start: so a table that nobody could open, for an option
+    /// that no rule has refused, is refused here.
+    void requireUsable(Schema before, Schema after) {
+        for (KeyspaceSchema keyspace : after.keyspaces().values()) {
+            if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
+                continue;
+            }
+            for (TableSchema table : keyspace.tables().values()) {
+                if (!table.equals(before.table(table.id()))) {
+                    requireUsable(table, keyspace);
+                }
+            }
+        }
+    }
+
+    private void requireUsable(TableSchema table, KeyspaceSchema keyspace) {
+        try {
+            var _ = settings(table, keyspace);
+            var _ = compaction.optionsOf(keyspace, table);
+        } catch (CqlException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            throw CqlException.config(
+                    "The options of table %s cannot be used: %s".formatted(table, e.getMessage()));
+        }
+    }
+
+    /// New tables are opened and changed ones altered before anybody can see them.
+    void prepare(Schema before, Schema after) {
+        for (KeyspaceSchema keyspace : after.keyspaces().values()) {
+            if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
+                continue;
+            }
+            makeDirectory(keyspace);
+            for (TableSchema table : keyspace.tables().values()) {
+                TableStore known = storage.table(table.id());
+                if (known != null) {
+                    known.alter(settings(table, keyspace));
+                    TableSchema old = before.table(table.id());
+                    if (!table.equals(old)) {
+                        alterCompaction(known, keyspace, table);
+                    }
+                    if (old == null || table.nextIndexId() != old.nextIndexId()) {
+                        alterIndexes(known);
+                    }
+                    continue;
+                }
+                if (before.table(table.id()) != null) {
+                    continue; // it could not be opened when the node started, and is not served
+                }
+                try {
+                    create(table, keyspace);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(
+                            "Table %s could not be opened".formatted(table), e);
+                }
+            }
+            createBatchlog(after);
+            followBases(keyspace);
+        }
+    }
+
+    /// What cannot be made now is tried again later.
+    private static void alterIndexes(TableStore altered) {
+        try {
+            if (altered.indexes().changed()) {
+                altered.flush().join();
+                altered.indexes().completeNow();
+            }
+        } catch (IOException | RuntimeException e) {
+            LOG.error("The indexes of table {} are not made yet", altered, e);
+        }
+    }
+
+    /// A start that misses it knows that somebody has taken it away.
+    private void makeDirectory(KeyspaceSchema keyspace) {
+        try {
+            storage.makeKeyspace(keyspace.name());
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "Keyspace %s has no directory".formatted(keyspace.name()), e);
+        }
+    }
+
+    /// Drops what the schema no longer has.
+    void dropGone(Schema before, Schema after) {
+        Map<UUID, TableSchema> gone = new HashMap<>();
+        for (KeyspaceSchema keyspace : before.keyspaces().values()) {
+            if (isStored(keyspace) && !keyspace.equals(after.keyspace(keyspace.name()))) {
+                keyspace.tables().values().forEach(table -> gone.put(table.id(), table));
+            }
+        }
+        gone.values().forEach(table -> dropIndexes(table, after.table(table.id())));
+        gone.keySet().removeIf(id -> after.table(id) != null);
+        gone.values().forEach(this::drop);
+    }
+
+    private void dropIndexes(TableSchema table, @Nullable TableSchema now) {
+        TableStore store = storage.table(table.id());
+        if (store != null
+                && now != null
+                && !now.indexes().keySet().containsAll(table.indexes().keySet())) {
+            alterIndexes(store);
+        }
+    }
+
+    private void drop(TableSchema table) {
+        TableStore dropped = storage.table(table.id());
+        if (dropped == null) {
+            dropUnopened(table);
+            return;
+        }
+        compaction.forget(dropped);
+        try {
+            if (dropped.settings().backup().snapshotBeforeRemoval()) {
+                flushForSnapshot(dropped);
+            }
+            storage.dropTable(dropped);
+        } catch (IOException | RuntimeException e) {
+            LOG.error(
+                    "The files of the dropped table {} could not all be removed, they are in {}",
+                    table,
+                    dropped.directory(),
+                    e);
+            detach(dropped);
+        }
+    }
+
+    /// One that could not be opened. Which of its files are live nobody can say, so there is no snapshot
+    /// of it: what one would have kept is put aside.
+    private void dropUnopened(TableSchema table) {
+        boolean kept = options.autoSnapshot() && table.options().allowAutoSnapshot();
+        try {
+            storage.dropUnopened(name(table), kept);
+        } catch (IOException | RuntimeException e) {
+            LOG.error("The files of the dropped table {} could not all be removed", table, e);
+        }
+    }
+
+    /// Perhaps the table is dropped because its disk is full: then it goes nevertheless.
+    private static void flushForSnapshot(TableStore dropped) {
+        try {
+            dropped.flush().join();
+        } catch (CompletionException e) {
+            LOG.error("The snapshot of {} lacks what was not flushed yet", dropped, e);
+        }
+    }
+
+    private void detach(TableStore table) {
+        try {
+            storage.detachTable(table);
+        } catch (IOException e) {
+            LOG.warn("The dropped table {} could not be closed", table, e);
+        }
+    }
+}

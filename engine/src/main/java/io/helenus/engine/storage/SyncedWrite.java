@@ -1,0 +1,58 @@
+package io.helenus.engine.storage;
+
+import io.helenus.commitlog.CommitLogException;
+import io.helenus.commitlog.DurabilityCallback;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import org.jspecify.annotations.Nullable;
+
+/// A batch that goes into its memtables when its record has been forced: one part after the other, each when the one
+/// before can be seen. One thread at a time; whoever applies a part goes on with the next.
+final class SyncedWrite implements DurabilityCallback, WriteCallback {
+    private final WriteBatch batch;
+    private final WriteCallback callback;
+    private int next; // handed on with the part
+    private @Nullable Throwable failure;
+
+    /// @param batch whose write groups have been entered; not changed any more
+    SyncedWrite(WriteBatch batch, WriteCallback callback) {
+        this.batch = batch;
+        this.callback = callback;
+    }
+
+    @Override
+    public void onDurable(long position) {
+        while (next < batch.count()) {
+            int part = next++;
+            try {
+                if (!batch.memtable(part)
+                        .apply(batch.array(part), batch.offset(part), batch.length(part), this)) {
+                    return; // another thread does it, perhaps has by now
+                }
+            } catch (RuntimeException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (failure == null) {
+            callback.applied();
+        } else {
+            callback.failed(failure);
+        }
+    }
+
+    @Override
+    public void applied() {
+        onDurable(0);
+    }
+
+    @Override
+    public void failed(Throwable met) {
+        failure = failure == null ? met : failure;
+        onDurable(0);
+    }
+
+    @Override
+    public void onFailure(long position, CommitLogException met) {
+        batch.leave(0, batch.count());
+        callback.failed(met);
+    }
+}

@@ -1,0 +1,143 @@
+package io.helenus.engine.storage.index;
+
+import io.helenus.engine.index.IndexFile;
+import io.helenus.engine.index.IndexedEntry;
+import io.helenus.engine.index.IndexedTerms;
+import io.helenus.engine.index.PostingSorter;
+import io.helenus.engine.storage.ComponentDraft;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.manifest.Component;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.file.SSTableCursor;
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Makes the parts of indexes that an SSTable lacks, out of what is in it. Done in steps, which may run on different
+/// threads, one after the other. Who builds keeps the SSTable open. Closed before its end, it leaves nothing behind.
+public final class IndexBuild implements AutoCloseable {
+    /// Files for sorting beside one SSTable, for each index.
+    private static final int RUNS_MAX = 1 << 16;
+
+    /// Of postings in memory.
+    private static final int SORTED_BYTES_MAX = 8 << 20;
+
+    /// A part that is made.
+    private record Part(IndexedTerms index, PostingSorter sorter) {}
+
+    private final IndexParts ofTable;
+    private final SSTable sstable;
+    private final List<Part> parts = new ArrayList<>();
+    private final List<Component> finished = new ArrayList<>();
+    private final IndexedEntry entry = new IndexedEntry();
+    private final SSTableCursor cursor = new SSTableCursor();
+    private boolean scanned;
+    private long bytesScanned;
+    private @Nullable ComponentDraft draft;
+    private @Nullable IndexFile file;
+
+    IndexBuild(IndexParts ofTable, SSTable sstable, List<IndexedTerms> missing) {
+        this.ofTable = ofTable;
+        this.sstable = sstable;
+        for (IndexedTerms index : missing) {
+            PostingSorter sorter =
+                    new PostingSorter(
+                            ofTable.newRuns(sstable, parts.size() * RUNS_MAX),
+                            SORTED_BYTES_MAX / missing.size());
+            parts.add(new Part(index, sorter));
+        }
+        if (!missing.isEmpty()) {
+            SSTableCursor _ = cursor.openAll(sstable.reader(), false, ReadMode.SCAN);
+        }
+    }
+
+    /// Does a part of the work.
+    ///
+    /// @param items of the SSTable, or postings, that are looked at
+    /// @return whether all is done: the SSTable has its parts then
+    public boolean step(int items) throws IOException {
+        if (parts.isEmpty()) {
+            return true;
+        }
+        if (!scanned) {
+            scan(items);
+            return false;
+        }
+        Part part = parts.get(finished.size());
+        IndexFile open = file;
+        ComponentDraft opened = draft;
+        if (open == null || opened == null) {
+            part.sorter().sortAll();
+            opened = ofTable.create(sstable, IndexFile.KIND, part.index().id());
+            draft = opened;
+            open = new IndexFile(opened.asFile(), part.index().description());
+            file = open;
+        }
+        if (!part.sorter().write(open, items)) {
+            return false;
+        }
+        open.finish();
+        finished.add(opened.finish());
+        file = null;
+        draft = null;
+        part.sorter().close();
+        if (finished.size() < parts.size()) {
+            return false;
+        }
+        List<Component> made = List.copyOf(finished);
+        finished.clear(); // the table's from here on
+        parts.clear();
+        ofTable.add(sstable, made);
+        return true;
+    }
+
+    private void scan(int items) {
+        for (int i = 0; i < items; i++) {
+            RowCursor.Kind kind = cursor.next();
+            if (kind == RowCursor.Kind.END) {
+                scanned = true;
+                bytesScanned = sstable.file().bytes();
+                cursor.close();
+                return;
+            }
+            if (kind != RowCursor.Kind.BOUNDARY) {
+                IndexedEntry _ = entry.wrap(cursor);
+                for (Part part : parts) {
+                    part.index().collect(entry, part.sorter());
+                }
+            }
+        }
+        bytesScanned = cursor.filePosition();
+    }
+
+    /// Up to where it has looked at the SSTable.
+    long bytesScanned() {
+        return bytesScanned;
+    }
+
+    /// Does all of it.
+    void run() throws IOException {
+        while (!step(Integer.MAX_VALUE)) {
+            // There is no hurry.
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        cursor.close();
+        ComponentDraft open = draft;
+        draft = null;
+        file = null;
+        if (open != null) {
+            open.close();
+        }
+        for (Part part : parts) {
+            part.sorter().close();
+        }
+        parts.clear();
+        ofTable.delete(sstable, finished);
+        finished.clear();
+    }
+}

@@ -1,0 +1,150 @@
+package io.helenus.engine.storage.index;
+
+import io.helenus.engine.index.GraphFile;
+import io.helenus.engine.index.IndexFile;
+import io.helenus.engine.index.IndexedTerms;
+import io.helenus.engine.index.PostingSorter;
+import io.helenus.engine.storage.ComponentDraft;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.manifest.Component;
+import io.helenus.engine.storage.manifest.ManifestEdit;
+import io.helenus.engine.storage.manifest.ManifestFile;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The parts of indexes beside a table's SSTables: opens, adds and removes them. Any thread that may do I/O.
+public final class IndexParts {
+    private final TableStore table;
+
+    public IndexParts(TableStore table) {
+        this.table = table;
+    }
+
+    /// Opens those that are of use. One that is not is made anew.
+    public void open(SSTable sstable, List<Component> from) {
+        for (Component component : from) {
+            for (IndexedTerms index : table.settings().indexes()) {
+                if (component.kind().equals(IndexFile.KIND) && component.id() == index.id()) {
+                    open(sstable, component, index.description());
+                }
+            }
+        }
+    }
+
+    private void open(SSTable sstable, Component component, String description) {
+        Path path = sstable.path(component);
+        try {
+            StorageEngine engine = table.engine();
+            SSTableReader part = SSTableReader.open(engine.files(), path, engine.blockCache());
+            if (IndexFile.isOf(part, description)) {
+                sstable.setIndex(component.id(), part);
+            } else {
+                part.close();
+            }
+        } catch (CorruptSSTableException e) {
+            table.reportDamage(path, e);
+        } catch (IOException e) {
+            table.reportDamage(path, new UncheckedIOException("Cannot open " + path, e));
+        }
+    }
+
+    /// Starts one.
+    ComponentDraft create(SSTable sstable, String kind, int index) throws IOException {
+        return table.newComponent(sstable, kind, index);
+    }
+
+    /// @param first number that a file gets
+    PostingSorter.Runs newRuns(SSTable sstable, int first) {
+        StorageEngine engine = table.engine();
+        return new SortedRuns(engine.files(), engine.blockCache(), sstable.path(), first);
+    }
+
+    /// Gives an SSTable those that were made of it, whether it is in the table already or will be. If it has left the
+    /// table they are deleted.
+    void add(SSTable sstable, List<Component> made) throws IOException {
+        synchronized (table.fileLock()) {
+            if (table.isClosed() || sstable.isRemoved()) {
+                delete(sstable, made);
+                return;
+            }
+            List<Component> all = new ArrayList<>(made);
+            for (Component known : sstable.file().components()) {
+                if (made.stream().noneMatch(each -> each.isSameAs(known))) {
+                    all.add(known);
+                }
+            }
+            ManifestFile changed = sstable.file().withComponents(all);
+            if (table.sstables().contains(sstable)) {
+                table.manifest().append(new ManifestEdit().add(changed));
+            }
+            sstable.setFile(changed);
+            open(sstable, made);
+        }
+    }
+
+    private static boolean isOfIndex(Component component) {
+        return component.kind().equals(IndexFile.KIND) || component.kind().equals(GraphFile.KIND);
+    }
+
+    void delete(SSTable sstable, List<Component> some) throws IOException {
+        table.deleteComponents(sstable, some);
+    }
+
+    /// Forgets the one that is damaged.
+    ///
+    /// @return whether it was known and sound before
+    boolean giveUp(SSTable sstable, CorruptSSTableException damage) {
+        for (Component component : sstable.file().components()) {
+            if (!sstable.path(component).equals(damage.file())) {
+                continue;
+            }
+            synchronized (table.fileLock()) {
+                if (!component.kind().equals(IndexFile.KIND)
+                        || sstable.index(component.id()) == null) {
+                    return false;
+                }
+                sstable.setIndex(component.id(), null);
+            }
+            table.reportDamage(damage.file(), damage);
+            return true;
+        }
+        return false;
+    }
+
+    /// Deletes one that is of no use.
+    void remove(SSTable sstable, Component component) throws IOException {
+        synchronized (table.fileLock()) {
+            List<Component> kept = new ArrayList<>(sstable.file().components());
+            if (kept.remove(component) && table.sstables().contains(sstable)) {
+                table.change(sstable, sstable.file().withComponents(kept));
+            }
+        }
+    }
+
+    /// Deletes those of indexes that the table no longer has.
+    void removeBut(SSTable sstable, List<IndexedTerms> wanted) throws IOException {
+        synchronized (table.fileLock()) {
+            List<Component> kept = new ArrayList<>(sstable.file().components());
+            kept.removeIf(component ->
+                    isOfIndex(component)
+                            && wanted.stream().noneMatch(index -> index.id() == component.id()));
+            if (kept.size() == sstable.file().components().size()
+                    || !table.sstables().contains(sstable)) {
+                return;
+            }
+            for (Component component : sstable.file().components()) {
+                if (!kept.contains(component)) {
+                    sstable.setIndex(component.id(), null);
+                }
+            }
+            table.change(sstable, sstable.file().withComponents(kept));
+        }
+    }
+}

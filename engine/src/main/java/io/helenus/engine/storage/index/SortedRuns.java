@@ -1,0 +1,57 @@
+package io.helenus.engine.storage.index;
+
+import io.helenus.engine.index.IndexFile;
+import io.helenus.engine.index.PostingSorter;
+import io.helenus.engine.storage.SSTableDraft;
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.manifest.Component;
+import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.file.SSTableReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Files for postings that are being sorted, beside the SSTable that they are of. What a process leaves of them is
+/// deleted at the next start.
+final class SortedRuns implements PostingSorter.Runs {
+    private static final String KIND = "sort";
+
+    private final StorageFiles files;
+    private final BlockCache cache;
+    private final Path sstable;
+    private final int first;
+    private final List<Path> made = new ArrayList<>();
+
+    /// @param first number that a file gets, so that several sort beside one SSTable
+    SortedRuns(StorageFiles files, BlockCache cache, Path sstable, int first) {
+        this.files = files;
+        this.cache = cache;
+        this.sstable = sstable;
+        this.first = first;
+    }
+
+    @Override
+    public IndexFile create() throws IOException {
+        Component name = new Component(KIND, first + made.size(), 0, 0);
+        Path path =
+                sstable.resolveSibling(
+                        name.fileName(String.valueOf(sstable.getFileName()))
+                                + SSTableDraft.TEMPORARY_ENDING);
+        made.add(path);
+        return new IndexFile(files.create(path), "");
+    }
+
+    @Override
+    public SSTableReader open() throws IOException {
+        return SSTableReader.open(files, made.getLast(), cache);
+    }
+
+    @Override
+    public void deleteAll() throws IOException {
+        for (Path path : made) {
+            files.delete(path);
+        }
+        made.clear();
+    }
+}

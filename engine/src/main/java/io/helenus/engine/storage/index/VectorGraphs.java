@@ -1,0 +1,183 @@
+package io.helenus.engine.storage.index;
+
+import io.helenus.engine.index.GraphFile;
+import io.helenus.engine.index.IndexFile;
+import io.helenus.engine.index.IndexedTerms;
+import io.helenus.engine.index.VectorIndex;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.manifest.Component;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.ReadBuffer;
+import io.helenus.sstable.file.SSTableReader;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The graphs over the vectors of a table's SSTables. A search does without one, and takes longer: so they are made
+/// when everything else is done, and one that is of no use is forgotten. Any thread that may do I/O.
+final class VectorGraphs {
+    /// As many vectors are looked at one by one as soon as a graph leads to the nearest.
+    private static final int VECTORS_MIN = 20_000;
+
+    private final TableStore table;
+    private final IndexParts parts;
+
+    VectorGraphs(TableStore table, IndexParts parts) {
+        this.table = table;
+        this.parts = parts;
+    }
+
+    // ---- Searching
+
+    /// The vectors of an SSTable, with their graphs if it has some.
+    ///
+    /// @param part of the index
+    /// @param buffer of the thread
+    /// @throws CorruptSSTableException if the part is damaged
+    LoadedVectors load(
+            SSTable sstable,
+            SSTableReader part,
+            IndexedTerms index,
+            VectorIndex vectors,
+            ReadBuffer buffer) {
+        LoadedVectors loaded = sstable.vectors(index.id(), part, vectors);
+        if (!loaded.isLoaded()) {
+            Component useless = load(loaded, sstable, index, vectors, buffer);
+            if (useless != null) {
+                remove(sstable, useless);
+            }
+        }
+        return loaded;
+    }
+
+    /// Reads files for as long as it takes; others wait for it who have the table's file lock, so nothing here may.
+    ///
+    /// @return graphs that are damaged, or not of these vectors: others are to be made
+    private @Nullable Component load(
+            LoadedVectors loaded,
+            SSTable sstable,
+            IndexedTerms index,
+            VectorIndex vectors,
+            ReadBuffer buffer) {
+        synchronized (loaded) {
+            Component component = component(sstable, GraphFile.KIND, index.id());
+            if (loaded.isLoaded() || component == null) {
+                loaded.load(null, buffer);
+                return null;
+            }
+            Path path = sstable.path(component);
+            try (GraphFile graphs = open(path, description(sstable, index, vectors), buffer)) {
+                loaded.load(graphs, buffer);
+                return graphs == null ? component : null;
+            } catch (CorruptSSTableException e) {
+                if (!e.file().equals(path)) {
+                    throw e;
+                }
+                table.reportDamage(path, e);
+                loaded.load(null, buffer);
+                return component;
+            }
+        }
+    }
+
+    private void remove(SSTable sstable, Component useless) {
+        try {
+            parts.remove(sstable, useless);
+        } catch (IOException e) {
+            table.engine().listener().onIndexFailure(table, e); // a search does without
+        }
+    }
+
+    private static @Nullable Component component(SSTable sstable, String kind, int id) {
+        for (Component component : sstable.file().components()) {
+            if (component.kind().equals(kind) && component.id() == id) {
+                return component;
+            }
+        }
+        return null;
+    }
+
+    /// @return null if these are no such graphs
+    private @Nullable GraphFile open(Path path, String description, ReadBuffer buffer) {
+        StorageEngine engine = table.engine();
+        try (SSTableReader file = SSTableReader.open(engine.files(), path, engine.blockCache())) {
+            return IndexFile.isOf(file, description) ? GraphFile.open(file, buffer) : null;
+        } catch (IOException e) {
+            throw new CorruptSSTableException(path, 0, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static String description(SSTable sstable, IndexedTerms index, VectorIndex vectors) {
+        Component part = component(sstable, IndexFile.KIND, index.id());
+        return GraphFile.description(index, vectors, part == null ? 0 : part.checksum());
+    }
+
+    // ---- Making
+
+    /// Whether a file is large enough for graphs, and has none.
+    boolean isAnyMissing() {
+        for (IndexedTerms index : table.settings().indexes()) {
+            VectorIndex vectors = index.vectors();
+            for (SSTable sstable : vectors == null ? List.<SSTable>of() : table.sstables()) {
+                if (vectors != null && isMissing(sstable, index, vectors)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    private boolean isMissing(SSTable sstable, IndexedTerms index, VectorIndex vectors) {
+        SSTableReader part = sstable.index(index.id());
+        return part != null
+                && !sstable.isDamaged()
+                && LoadedVectors.count(part) >= VECTORS_MIN
+                && GraphDraft.countMax(table.engine().vectorMemory(), vectors) >= VECTORS_MIN / 2
+                && component(sstable, GraphFile.KIND, index.id()) == null;
+    }
+
+    /// Begins to make some that are missing.
+    ///
+    /// @return null if nothing is missing, or it has to wait: for memory, or for a compaction that replaces the file
+    @Nullable GraphDraft begin() throws IOException {
+        for (IndexedTerms index : table.settings().indexes()) {
+            VectorIndex vectors = index.vectors();
+            for (SSTable sstable : vectors == null ? List.<SSTable>of() : table.sstables()) {
+                if (vectors != null
+                        && isMissing(sstable, index, vectors)
+                        && !table.isReserved(sstable)
+                        && !table.retain(List.of(sstable)).isEmpty()) {
+                    GraphDraft begun = null;
+                    try {
+                        begun = begin(sstable, index, vectors);
+                        return begun;
+                    } finally {
+                        if (begun == null) {
+                            sstable.release();
+                        }
+                    }
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable GraphDraft begin(SSTable sstable, IndexedTerms index, VectorIndex vectors)
+            throws IOException {
+        SSTableReader part = sstable.index(index.id());
+        VectorMemory memory = table.engine().vectorMemory();
+        if (part == null || !memory.beginGraph()) {
+            return null;
+        }
+        try {
+            String description = description(sstable, index, vectors);
+            return new GraphDraft(parts, memory, sstable, part, index, vectors, description);
+        } catch (IOException | RuntimeException e) {
+            memory.endGraph();
+            throw e;
+        }
+    }
+}

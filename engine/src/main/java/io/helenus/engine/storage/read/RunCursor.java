@@ -1,0 +1,237 @@
+package io.helenus.engine.storage.read;
+
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.file.SSTableCursor;
+import io.helenus.sstable.model.RowCursor;
+import org.jspecify.annotations.Nullable;
+
+/// A walk over files that do not overlap, one after the other: each is opened when the walk comes to it, so
+/// a scan of a table with thousands of files holds as many blocks as that has runs. No deletion reaches from
+/// one file into the next. One thread. Does not pin the files.
+public final class RunCursor implements RowCursor {
+    private static final byte[] NOTHING = {};
+
+    private final SSTableCursor cursor;
+    private final @Nullable ReadContext context;
+    private @Nullable FileRuns runs;
+
+    /// The files that are left, the current one included.
+    private int from;
+
+    private int to;
+
+    /// Whether a file was begun, and its cursor has not been stepped.
+    private boolean isFresh;
+
+    private byte[] start = NOTHING;
+    private int startOffset;
+    private int startLength;
+    private byte @Nullable [] end;
+    private int endOffset;
+    private int endLength;
+    private boolean reversed;
+    private ReadMode mode = ReadMode.SCAN;
+    private long bytesPassed;
+
+    /// @param context told which files were looked into
+    /// @param cursor walks each file
+    public RunCursor(@Nullable ReadContext context, SSTableCursor cursor) {
+        this.context = context;
+        this.cursor = cursor;
+    }
+
+    /// All of a run, forwards, past the cache.
+    public static RunCursor all(FileRuns runs, int run, SSTableCursor cursor) {
+        return new RunCursor(null, cursor)
+                .open(
+                        runs,
+                        runs.begin(run),
+                        runs.end(run),
+                        NOTHING,
+                        0,
+                        0,
+                        null,
+                        0,
+                        0,
+                        false,
+                        ReadMode.SCAN);
+    }
+
+    /// Goes before the first item of `[start, end)`, or in reverse. The arrays are borrowed.
+    ///
+    /// @param first position in the runs of the first file that has something there
+    /// @param last after the last one
+    public RunCursor open(
+            FileRuns files,
+            int first,
+            int last,
+            byte[] start,
+            int startOffset,
+            int startLength,
+            byte @Nullable [] end,
+            int endOffset,
+            int endLength,
+            boolean reversed,
+            ReadMode mode) {
+        runs = files;
+        from = first;
+        to = last;
+        this.start = start;
+        this.startOffset = startOffset;
+        this.startLength = startLength;
+        this.end = end;
+        this.endOffset = endOffset;
+        this.endLength = endLength;
+        this.reversed = reversed;
+        this.mode = mode;
+        bytesPassed = 0;
+        begin();
+        return this;
+    }
+
+    private FileRuns runs() {
+        FileRuns open = runs;
+        if (open == null) {
+            throw new IllegalStateException("the cursor is closed");
+        }
+        return open;
+    }
+
+    private SSTable current() {
+        return runs().file(reversed ? to - 1 : from);
+    }
+
+    private void begin() {
+        cursor.open(
+                current().reader(),
+                start,
+                startOffset,
+                startLength,
+                end,
+                endOffset,
+                endLength,
+                reversed,
+                mode);
+        isFresh = true;
+    }
+
+    private void leave(int files) {
+        if (reversed) {
+            to -= files;
+        } else {
+            for (int i = 0; i < files; i++) {
+                bytesPassed += runs().file(from + i).file().bytes();
+            }
+            from += files;
+        }
+    }
+
+    @Override
+    public Kind next() {
+        Kind kind = step();
+        while (kind == Kind.END && to - from > 1) {
+            leave(1);
+            begin();
+            kind = step();
+        }
+        return kind;
+    }
+
+    private Kind step() {
+        if (isFresh) {
+            isFresh = false;
+            ReadContext reading = context;
+            if (reading != null) {
+                reading.noteLook(current());
+            }
+        }
+        return cursor.next();
+    }
+
+    @Override
+    public Kind kind() {
+        return cursor.kind();
+    }
+
+    @Override
+    public void skipTo(byte[] key, int offset, int length) {
+        int left = to - from - 1; // without the current one
+        int skipped = left - filesAfter(key, offset, length);
+        if (skipped > 0) {
+            leave(skipped);
+            begin();
+        }
+        cursor.skipTo(key, offset, length);
+    }
+
+    /// How many files remain behind that in which the walk goes on from a key.
+    private int filesAfter(byte[] key, int offset, int length) {
+        if (reversed) {
+            return Math.max(0, runs().seekEnd(from, to, key, offset, length) - from - 1);
+        }
+        return Math.max(0, to - runs().seek(from, to, key, offset, length) - 1);
+    }
+
+    /// How many bytes of the files a forward walk has passed.
+    public long filePosition() {
+        return bytesPassed + cursor.filePosition();
+    }
+
+    @Override
+    public byte[] keyArray() {
+        return cursor.keyArray();
+    }
+
+    @Override
+    public int keyOffset() {
+        return cursor.keyOffset();
+    }
+
+    @Override
+    public int keyLength() {
+        return cursor.keyLength();
+    }
+
+    @Override
+    public byte[] valueArray() {
+        return cursor.valueArray();
+    }
+
+    @Override
+    public int valueOffset() {
+        return cursor.valueOffset();
+    }
+
+    @Override
+    public int valueLength() {
+        return cursor.valueLength();
+    }
+
+    @Override
+    public long beforeTimestamp() {
+        return cursor.beforeTimestamp();
+    }
+
+    @Override
+    public int beforeDeletionTime() {
+        return cursor.beforeDeletionTime();
+    }
+
+    @Override
+    public long afterTimestamp() {
+        return cursor.afterTimestamp();
+    }
+
+    @Override
+    public int afterDeletionTime() {
+        return cursor.afterDeletionTime();
+    }
+
+    @Override
+    public void close() {
+        cursor.close();
+        runs = null;
+    }
+}

@@ -1,0 +1,153 @@
+package io.helenus.engine.storage.read;
+
+import io.helenus.engine.storage.RowResult;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.DroppedCells;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowPurger;
+import org.jspecify.annotations.Nullable;
+
+/// What is read of a table that has a column again: a cursor without the cells that are not newer than the
+/// drop. Only such tables have one. Reused; one thread. Closes its source.
+public final class UndroppedCursor implements RowCursor {
+    private final DroppedContent rules = new DroppedContent(DroppedCells.NONE);
+    private final RowPurger purger = new RowPurger();
+    private final ByteWriter rewritten = new ByteWriter(256);
+    private @Nullable RowCursor source;
+    private boolean isRewritten;
+
+    /// @param from has been merged, and not been stepped yet
+    public UndroppedCursor open(RowCursor from, DroppedCells dropped) {
+        source = from;
+        rules.open(dropped);
+        isRewritten = false;
+        return this;
+    }
+
+    /// Takes the same out of one row.
+    public void trim(RowResult row, DroppedCells dropped, byte[] key, int offset, int length) {
+        rules.open(dropped);
+        row.purge(purger, rules, key, offset, length);
+    }
+
+    private RowCursor source() {
+        RowCursor open = source;
+        if (open == null) {
+            throw new IllegalStateException("The cursor is not open");
+        }
+        return open;
+    }
+
+    @Override
+    public Kind next() {
+        boolean isThere = nextWithin(Integer.MAX_VALUE);
+        while (!isThere) {
+            isThere = nextWithin(Integer.MAX_VALUE);
+        }
+        return kind();
+    }
+
+    @Override
+    public boolean nextWithin(int items) {
+        RowCursor from = source();
+        for (int left = items; left > 0; left--) {
+            if (!from.nextWithin(left)) {
+                return false;
+            }
+            isRewritten = false;
+            if (from.kind() == Kind.END || from.kind() == Kind.BOUNDARY || hasRest(from)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean hasRest(RowCursor from) {
+        rewritten.clear();
+        return switch (purger.purge(
+                from.kind(),
+                from.keyArray(),
+                from.keyOffset(),
+                from.keyLength(),
+                from.valueArray(),
+                from.valueOffset(),
+                from.valueLength(),
+                rules,
+                rewritten)) {
+            case ALL -> true;
+            case SOME -> {
+                isRewritten = true;
+                yield true;
+            }
+            case NONE -> false;
+        };
+    }
+
+    @Override
+    public Kind kind() {
+        return source().kind();
+    }
+
+    @Override
+    public void skipTo(byte[] key, int offset, int length) {
+        source().skipTo(key, offset, length);
+    }
+
+    @Override
+    public byte[] keyArray() {
+        return source().keyArray();
+    }
+
+    @Override
+    public int keyOffset() {
+        return source().keyOffset();
+    }
+
+    @Override
+    public int keyLength() {
+        return source().keyLength();
+    }
+
+    @Override
+    public byte[] valueArray() {
+        return isRewritten ? rewritten.array() : source().valueArray();
+    }
+
+    @Override
+    public int valueOffset() {
+        return isRewritten ? 0 : source().valueOffset();
+    }
+
+    @Override
+    public int valueLength() {
+        return isRewritten ? rewritten.length() : source().valueLength();
+    }
+
+    @Override
+    public long beforeTimestamp() {
+        return source().beforeTimestamp();
+    }
+
+    @Override
+    public int beforeDeletionTime() {
+        return source().beforeDeletionTime();
+    }
+
+    @Override
+    public long afterTimestamp() {
+        return source().afterTimestamp();
+    }
+
+    @Override
+    public int afterDeletionTime() {
+        return source().afterDeletionTime();
+    }
+
+    @Override
+    public void close() {
+        RowCursor open = source;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.helenus.engine.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.RangeMovement;
+import io.helenus.gossip.ring.ReplicationStrategy;
+import io.helenus.gossip.ring.Ring;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/// Which ranges change their replicas when a node comes or goes, who needs them, and who has them. Immutable.
+final class StreamPlan {
+    /// Ranges of all tables of a keyspace that come from the same nodes.
+    ///
+    /// @param from host ids of the sources; empty if every replica of the ranges is dead
+    /// @param fallback host ids of the replicas to read wherever a source has a corrupt SSTable
+    record Part(
+            KeyspaceSchema keyspace, List<TokenRange> ranges, Set<UUID> from, Set<UUID> fallback) {}
+
+    private record Sources(Set<UUID> from, Set<UUID> fallback) {}
+
+    private final Map<KeyspaceSchema, List<RangeMovement>> movements = new LinkedHashMap<>();
+    private final ClusterState state;
+    private final boolean isLeaving;
+
+    /// @param subject the node that comes or goes
+    StreamPlan(ClusterState state, ClusterNode subject) {
+        this.state = state;
+        isLeaving = subject.state() != NodeState.JOINING;
+        Ring before = state.ring();
+        Ring after =
+                isLeaving
+                        ? before.without(subject.hostId())
+                        : before.with(
+                                subject.member(),
+                                subject.tokens().stream().mapToLong(Long::longValue).toArray());
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            boolean isPlaced =
+                    !SchemaNames.isSystem(keyspace.name())
+                            && !keyspace.tables().isEmpty()
+                            && keyspace.replication().strategy()
+                                    != ReplicationParams.Strategy.LOCAL;
+            if (isPlaced) {
+                ReplicationStrategy strategy = state.readBy(keyspace).onRing();
+                movements.put(
+                        keyspace,
+                        RangeMovement.between(
+                                Placement.of(before, strategy), Placement.of(after, strategy)));
+            }
+        }
+    }
+
+    /// Nodes that need something, by host id.
+    SortedMap<UUID, Member> gaining() {
+        TreeMap<UUID, Member> gaining = new TreeMap<>();
+        for (List<RangeMovement> ofKeyspace : movements.values()) {
+            for (RangeMovement movement : ofKeyspace) {
+                movement.gained().forEach(member -> gaining.put(member.hostId(), member));
+            }
+        }
+        return gaining;
+    }
+
+    /// What a node has to stream, and from where.
+    ///
+    /// If a replica hands a range over, that replica is the source: every acknowledged write then has as many copies as
+    /// before. Otherwise (the old replica is dead, or the range had fewer replicas than its replication factor) no single
+    /// replica is known to have every write, so all live replicas are sources, and they must overlap every quorum.
+    ///
+    /// @throws IllegalStateException if a required source is down
+    List<Part> of(UUID hostId, Predicate<Endpoint> isUp) {
+        List<Part> parts = new ArrayList<>();
+        movements.forEach((keyspace, ofKeyspace) -> {
+            Map<Sources, List<TokenRange>> bySources = new LinkedHashMap<>();
+            for (RangeMovement movement : ofKeyspace) {
+                for (Member gaining : movement.gained()) {
+                    if (gaining.hostId().equals(hostId)) {
+                        Sources sources = sources(state.readBy(keyspace), movement, gaining, isUp);
+                        bySources
+                                .computeIfAbsent(sources, _ -> new ArrayList<>())
+                                .add(movement.range());
+                    }
+                }
+            }
+            bySources.forEach((sources, ranges) ->
+                    parts.add(new Part(keyspace, ranges, sources.from(), sources.fallback())));
+        });
+        return parts;
+    }
+
+    private Sources sources(
+            ReplicationParams replication,
+            RangeMovement movement,
+            Member gaining,
+            Predicate<Endpoint> isUp) {
+        List<Member> staying = movement.before().minus(movement.lost()).members();
+        List<Member> live = staying.stream().filter(each -> isUp.test(each.endpoint())).toList();
+        List<Member> others = overlapsQuorums(replication, gaining, staying, live) ? live : staying;
+        List<Member> lost = movement.lost().members();
+        boolean isLostDead =
+                isLeaving && lost.stream().noneMatch(each -> isUp.test(each.endpoint()));
+        List<Member> from = lost.isEmpty() || isLostDead ? others : lost;
+        for (Member member : from) {
+            if (!isUp.test(member.endpoint())) {
+                throw new IllegalStateException(
+                        "%s is down and has rows that are needed: start it".formatted(member));
+            }
+        }
+        Set<UUID> fallback = hostIds(from);
+        fallback.addAll(hostIds(others));
+        return new Sources(hostIds(from), fallback);
+    }
+
+    /// Whether the live replicas include a member of every QUORUM, and of every LOCAL_QUORUM in the data centre of the
+    /// gaining node, as far as such a member is left.
+    private static boolean overlapsQuorums(
+            ReplicationParams replication, Member gaining, List<Member> all, List<Member> live) {
+        String datacenter = gaining.location().dataCenter();
+        int localFactor = replication.factorByDatacenter().getOrDefault(datacenter, 0);
+        return live.size() >= Math.min(all.size(), overlap(replication.totalFactor()))
+                && countIn(live, datacenter)
+                        >= Math.min(countIn(all, datacenter), overlap(localFactor));
+    }
+
+    /// One more than the number of replicas that may lack a write acknowledged by a quorum.
+    private static int overlap(int factor) {
+        return factor - factor / 2;
+    }
+
+    private static long countIn(List<Member> members, String datacenter) {
+        return members.stream()
+                .filter(each -> each.location().dataCenter().equals(datacenter))
+                .count();
+    }
+
+    private static Set<UUID> hostIds(Collection<Member> members) {
+        Set<UUID> hostIds = new LinkedHashSet<>();
+        members.forEach(member -> hostIds.add(member.hostId()));
+        return hostIds;
+    }
+}

@@ -1,0 +1,50 @@
+package io.helenus.engine.topology;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/// How far a node is with the rows that it needs (layout: see the package).
+///
+/// @param bytes that other nodes have sent, and this one has compared
+/// @param partitions of which something was written; one that comes in several pages counts as often
+/// @param obstacle what is in the way; empty if nothing is
+public record StreamProgress(
+        boolean isDone, long bytes, long partitions, int tablesLeft, String obstacle) {
+    private static final int FIXED_BYTES = 1 + Long.BYTES + Long.BYTES + Integer.BYTES;
+
+    /// Prefix of an obstacle that needs an operator. A flag would be misread by nodes of internode version 2.
+    static final String BLOCKED = "Streaming is blocked: ";
+
+    /// Whether streaming has stopped until it is requested again.
+    boolean isBlocked() {
+        return obstacle.startsWith(BLOCKED);
+    }
+
+    ByteBuffer encode() {
+        byte[] text = obstacle.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(FIXED_BYTES + text.length)
+                .put((byte) (isDone ? 1 : 0))
+                .putLong(bytes)
+                .putLong(partitions)
+                .putInt(tablesLeft)
+                .put(text)
+                .flip();
+    }
+
+    /// @throws IllegalArgumentException if the bytes are none
+    static StreamProgress decode(ByteBuffer in) {
+        if (in.remaining() < FIXED_BYTES) {
+            throw new IllegalArgumentException("A report of %d bytes".formatted(in.remaining()));
+        }
+        boolean isDone = in.get() != 0;
+        long bytes = in.getLong();
+        long partitions = in.getLong();
+        int tablesLeft = in.getInt();
+        return new StreamProgress(
+                isDone,
+                bytes,
+                partitions,
+                tablesLeft,
+                StandardCharsets.UTF_8.decode(in).toString());
+    }
+}

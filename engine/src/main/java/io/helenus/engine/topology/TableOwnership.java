@@ -1,0 +1,54 @@
+package io.helenus.engine.topology;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.compaction.OwnedTokens;
+import io.helenus.engine.placement.OwnedRanges;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Which part of each table belongs to this node, as the cluster changes. Any thread.
+public final class TableOwnership implements OwnedTokens {
+    private volatile @Nullable ClusterMetadata cluster;
+
+    /// Nothing is thrown away that the node is about to get again: what goes by an earlier state ends.
+    public void follow(ClusterMetadata metadata, Compactions compactions) {
+        cluster = metadata;
+        metadata.addListener((before, after) -> {
+            boolean isSame =
+                    before != null
+                            && before.ring().equals(after.ring())
+                            && before.ringChanges().equals(after.ringChanges())
+                            && before.relocations().equals(after.relocations());
+            if (!isSame) {
+                int _ = compactions.stop(Compactions.Kind.CLEANUP);
+            }
+        });
+    }
+
+    @Override
+    public List<Range> of(TableStore table) {
+        ClusterMetadata known = cluster;
+        ClusterState state = known == null ? null : known.current();
+        String name = table.name().keyspace();
+        if (known == null || state == null || SchemaNames.isSystem(name)) {
+            return List.of(Range.ALL);
+        }
+        KeyspaceSchema keyspace = state.schema().keyspace(name);
+        if (keyspace == null) {
+            return List.of(Range.ALL);
+        }
+        return OwnedRanges.of(state, keyspace, known.hostId()).stream()
+                .map(TableOwnership::range)
+                .toList();
+    }
+
+    private static Range range(TokenRange range) {
+        return new Range(range.left(), range.right());
+    }
+}

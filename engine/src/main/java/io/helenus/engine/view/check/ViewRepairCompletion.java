@@ -1,0 +1,43 @@
+package io.helenus.engine.view.check;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.coordinator.write.WriteCompletion;
+import io.helenus.engine.error.CqlException;
+import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
+
+/// The end of a write that somebody waits for.
+final class ViewRepairCompletion extends WriteCompletion {
+    private final CountDownLatch isOver = new CountDownLatch(1);
+    private volatile @Nullable CqlException failure;
+
+    ViewRepairCompletion(ConsistencyLevel level) {
+        super(level, WriteType.SIMPLE);
+    }
+
+    @Override
+    protected void written() {
+        isOver.countDown();
+    }
+
+    @Override
+    protected void notWritten(CqlException why) {
+        failure = why;
+        isOver.countDown();
+    }
+
+    /// @throws CqlException if it was not written
+    void await() {
+        try {
+            isOver.await();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while a row was mended", e);
+        }
+        CqlException why = failure;
+        if (why != null) {
+            throw why;
+        }
+    }
+}

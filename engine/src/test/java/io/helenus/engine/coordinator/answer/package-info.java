@@ -1,4 +1,0 @@
-@NullMarked
-package io.helenus.engine.coordinator.answer;
-
-import org.jspecify.annotations.NullMarked;

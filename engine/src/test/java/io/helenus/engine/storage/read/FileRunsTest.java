@@ -1,0 +1,146 @@
+package io.helenus.engine.storage.read;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.storage.CompactedTable;
+import io.helenus.engine.storage.Cql;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.file.SSTableCursor;
+import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import org.jspecify.annotations.Nullable;
+
+/// Files found by key, and walked one after the other, against looking at all of them.
+class FileRunsTest {
+    private static final int PARTITIONS = 60;
+    private static final int FILES_MAX = 12;
+
+    @Property(tries = 60, seed = "1")
+    void aWalkIsThatOfAllFilesAtOnce(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        try (CompactedTable t = new CompactedTable(random)) {
+            t.start();
+            t.compactions().setEnabled(false);
+            load(t, random);
+            FileRuns runs = FileRuns.of(t.table().sstables());
+            for (int i = 0; i < 20; i++) {
+                checkSpanning(t, runs, key(random));
+                checkWalk(t, random);
+            }
+        }
+    }
+
+    /// Files of neighbouring partitions, some of which overlap.
+    private static void load(CompactedTable t, Random random) {
+        long timestamp = 1;
+        for (int file = 1 + random.nextInt(FILES_MAX); file > 0; file--) {
+            List<Integer> partitions = new ArrayList<>();
+            for (int i = 0; i < PARTITIONS; i++) {
+                partitions.add(i);
+            }
+            partitions.sort((a, b) -> Arrays.compareUnsigned(Cql.key(a, new byte[0]), key(b)));
+            int from = random.nextInt(PARTITIONS);
+            int to = Math.min(PARTITIONS, from + 1 + random.nextInt(PARTITIONS / 4));
+            for (int partition : partitions.subList(from, to)) {
+                var mutation = Cql.mutation(partition);
+                Cql.entry(mutation, Cql.row(random.nextInt(5)), Cql.insert(timestamp++, "v"));
+                if (random.nextInt(3) == 0) {
+                    Cql.deletion(mutation, Cql.before(2), Cql.after(), timestamp++, 900);
+                }
+                t.node.write(t.table(), mutation.finish());
+            }
+            t.flush();
+        }
+    }
+
+    private static byte[] key(int partition) {
+        return Cql.key(partition, new byte[0]);
+    }
+
+    private static byte[] key(Random random) {
+        return Cql.key(random.nextInt(PARTITIONS), Cql.row(random.nextInt(5)));
+    }
+
+    private static void checkSpanning(CompactedTable t, FileRuns runs, byte[] key) {
+        int[] found = new int[runs.count()];
+        int count = runs.spanning(key, 0, key.length, found);
+        List<SSTable> files = t.table().sstables();
+        List<SSTable> expected =
+                files.stream().filter(file -> file.spans(key, 0, key.length)).toList();
+        assertThat(Arrays.stream(found, 0, count).mapToObj(files::get)).isEqualTo(expected);
+    }
+
+    private static void checkWalk(CompactedTable t, Random random) {
+        byte[] start = random.nextInt(4) == 0 ? new byte[0] : key(random);
+        byte[] key = key(random);
+        byte[] end = random.nextInt(4) == 0 ? null : key;
+        if (end != null && Arrays.compareUnsigned(start, key) > 0) {
+            end = start;
+            start = key;
+        }
+        boolean reversed = random.nextBoolean();
+        try (ReadView view = t.table().read(t.node.context());
+                RowCursor walk =
+                        view.cursor(
+                                start,
+                                0,
+                                start.length,
+                                end,
+                                0,
+                                end == null ? 0 : end.length,
+                                reversed,
+                                ReadMode.FILL);
+                RowCursor expected = all(t, start, end, reversed)) {
+            for (int step = 0; step < 200; step++) {
+                if (random.nextInt(10) == 0) {
+                    byte[] to = key(random);
+                    walk.skipTo(to, 0, to.length);
+                    expected.skipTo(to, 0, to.length);
+                }
+                RowCursor.Kind kind = expected.next();
+                assertThat(walk.next()).isEqualTo(kind);
+                assertThat(walk.beforeTimestamp()).isEqualTo(expected.beforeTimestamp());
+                assertThat(walk.afterTimestamp()).isEqualTo(expected.afterTimestamp());
+                if (kind == RowCursor.Kind.END) {
+                    return;
+                }
+                assertThat(text(walk)).isEqualTo(text(expected));
+            }
+        }
+    }
+
+    private static RowCursor all(
+            CompactedTable t, byte[] start, byte @Nullable [] end, boolean reversed) {
+        RowCursor[] sources =
+                t.table().sstables().stream()
+                        .map(file ->
+                                new SSTableCursor()
+                                        .open(
+                                                file.reader(),
+                                                start,
+                                                0,
+                                                start.length,
+                                                end,
+                                                0,
+                                                end == null ? 0 : end.length,
+                                                reversed,
+                                                ReadMode.FILL))
+                        .toArray(RowCursor[]::new);
+        return new MergeCursor().open(sources, sources.length, reversed);
+    }
+
+    private static String text(RowCursor at) {
+        return HexFormat.of()
+                .formatHex(at.keyArray(), at.keyOffset(), at.keyOffset() + at.keyLength());
+    }
+}
