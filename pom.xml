@@ -362,6 +362,9 @@
           <failOnWarning>true</failOnWarning>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-classfile,-path,-requires-automatic,-requires-transitive-automatic,-options</arg>
+            <!-- A forked compiler lives for seconds. -->
+            <arg>-J-XX:+UseSerialGC</arg>
+            <arg>-J-XX:TieredStopAtLevel=1</arg>
           </compilerArgs>
         </configuration>
       </plugin>

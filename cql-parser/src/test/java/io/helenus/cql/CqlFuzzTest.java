@@ -15,6 +15,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.antlr.v4.runtime.CommonTokenStream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Whatever the text, there is a tree or a [CqlSyntaxException] that points into the text.
@@ -188,6 +189,7 @@ class CqlFuzzTest {
     /// ANTLR keeps each path that a decision ever looked along. If one looked into brackets,
     /// hostile text could fill the memory: once it left 30 states for each statement.
     @Test
+    @Tag("ci")
     void noDecisionLooksIntoNestedBrackets() {
         SplittableRandom random = new SplittableRandom(5);
         for (int i = 0; i < 2_000; i++) {

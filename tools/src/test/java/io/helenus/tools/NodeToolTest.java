@@ -10,9 +10,8 @@ import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.testing.Reserved;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -279,10 +278,7 @@ class NodeToolTest {
 
     @Test
     void gossipInfoIsAsNodetoolPrintsIt() throws IOException {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = Reserved.port();
         node.close();
         node =
                 Helenus.embedded()
@@ -465,10 +461,7 @@ class NodeToolTest {
 
     @Test
     void aNodeThatIsNotThereIsNamed() throws IOException {
-        int free;
-        try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            free = probe.getLocalPort();
-        }
+        int free = Reserved.port();
         assertThat(console.run("node", "-p", Integer.toString(free), "info")).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(

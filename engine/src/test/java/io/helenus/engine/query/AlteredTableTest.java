@@ -3,6 +3,7 @@ package io.helenus.engine.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.query.cluster.Layout;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// `-Dhelenus.peer=HOST:PORT` of an Apache Cassandra, that has to answer the same.
 class AlteredTableTest {
     private static final int STEPS = 150;
-    private static final int STORIES = 10;
+    private static final int STORIES = Effort.tries(10);
     private static final int STORIES_THOROUGH = 500;
 
     @TempDir Path directory;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.query.cluster.Layout;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -56,8 +58,16 @@ class QueryConformanceTest {
         assertThat(replay(script, false)).isEmpty();
     }
 
+    /// A flush after every statement is slow, so only CI replays all scripts that way.
+    static List<Path> scriptsFromFiles() throws IOException {
+        List<Path> all = scripts();
+        return IntStream.iterate(0, i -> i < all.size(), i -> i + Effort.stride())
+                .mapToObj(all::get)
+                .toList();
+    }
+
     @ParameterizedTest
-    @MethodSource("scripts")
+    @MethodSource("scriptsFromFiles")
     void answersTheSameFromFiles(Path script) throws IOException {
         assertThat(replay(script, true)).isEmpty();
     }

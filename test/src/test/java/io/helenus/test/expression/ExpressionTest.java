@@ -7,6 +7,7 @@ import io.helenus.test.expression.ExpressionProgram.Subject;
 import io.helenus.test.where.Answer;
 import io.helenus.test.where.Question;
 import io.helenus.test.where.Server;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ final class ExpressionTest {
         try (Helenus node = ExpressionProgram.node(directory);
                 Server server = new Server(node.nativeAddress().orElseThrow())) {
             OwnFunctions.create(server);
-            for (int seed = 1; seed <= SEEDS; seed++) {
+            for (int seed = 1; seed <= Effort.tries(SEEDS); seed++) {
                 List<Question> questions = ExpressionProgram.questions(seed, subject, STATEMENTS);
                 List<Answer> answers = ExpressionTrial.ask(server, questions);
                 for (int i = 0; i < questions.size(); i++) {

@@ -27,11 +27,13 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /// Hostile bytes get a clear error or an end, and cost others nothing.
+@Tag("ci")
 final class GarbageTest {
     private static final int PROTOCOL_ERROR = 0x000A;
     private static final int INVALID = 0x2200;

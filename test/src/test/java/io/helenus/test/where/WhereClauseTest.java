@@ -3,6 +3,7 @@ package io.helenus.test.where;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.test.node.TestNode;
+import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ final class WhereClauseTest {
         try (TestNode node = TestNode.start(directory);
                 Server server = new Server(node.address())) {
             server.createKeyspace(WhereProgram.KEYSPACE);
-            for (int seed = 1; seed <= SEEDS; seed++) {
+            for (int seed = 1; seed <= Effort.tries(SEEDS); seed++) {
                 Trial trial = new Trial(seed, WhereProgram.KEYSPACE + ".t" + seed, List.of(server));
                 trial.run(SELECTS, WRITES);
                 assertThat(trial.differences()).as("seed %d", seed).isEmpty();

@@ -4,12 +4,12 @@ import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.shell.ShellCommand;
 import io.helenus.shell.ShellEnvironment;
+import io.helenus.testing.Reserved;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,10 +29,7 @@ final class CopyShell implements AutoCloseable {
 
     CopyShell(Path directory) throws IOException {
         folder = Files.createDirectories(directory.resolve("shell"));
-        int storagePort;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            storagePort = socket.getLocalPort();
-        }
+        int storagePort = Reserved.port();
         node =
                 Helenus.embedded()
                         .dataDirectory(directory.resolve("node"))

@@ -2,12 +2,11 @@ package io.helenus.engine.query.cluster;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.json.Json;
+import io.helenus.testing.Reserved;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -75,7 +74,7 @@ public final class EmbeddedCluster implements AutoCloseable {
     public static EmbeddedCluster start(Path directory) throws IOException {
         EmbeddedCluster cluster = new EmbeddedCluster();
         try {
-            int port = freePort();
+            int port = Reserved.port();
             for (int i = 0; i <= NODE_WITHOUT_DATA; i++) {
                 Helenus.Builder node =
                         cluster.builder(directory.resolve("node" + i))
@@ -95,12 +94,6 @@ public final class EmbeddedCluster implements AutoCloseable {
         } catch (IOException | RuntimeException | AssertionError e) {
             cluster.close();
             throw e;
-        }
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.ofLiteral(NETWORK + 1))) {
-            return socket.getLocalPort();
         }
     }
 
