@@ -1,6 +1,7 @@
 package io.helenus.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.ReleasedData.MovedClock;
 import io.helenus.engine.query.RequestHandler;
@@ -37,8 +38,8 @@ class ReleasedDataTest {
                 ReleasedDataTest.class.getResourceAsStream("/released/" + name), name);
     }
 
-    private void unpack() throws IOException {
-        try (ZipInputStream in = new ZipInputStream(resource("data-v1.zip"))) {
+    private void unpack(String archive) throws IOException {
+        try (ZipInputStream in = new ZipInputStream(resource(archive))) {
             for (ZipEntry each = in.getNextEntry(); each != null; each = in.getNextEntry()) {
                 Path file = directory.resolve(each.getName());
                 Files.createDirectories(file.resolveSibling(""));
@@ -49,7 +50,7 @@ class ReleasedDataTest {
 
     @Test
     void whatTheFirstReleaseStoredIsThere() throws Exception {
-        unpack();
+        unpack("data-v1.zip");
         List<String> expected;
         try (InputStream in = resource("data-v1.txt")) {
             expected = new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
@@ -71,9 +72,34 @@ class ReleasedDataTest {
         }
     }
 
+    /// `data-v2.zip` is the directory of an embedded node of release 1a5a83f, with metadata log version 2. Keyspace
+    /// `ks` has a table with an index and a view; `big.t` has columns whose types exceed each of the type limits.
+    @Test
+    void whatTheSecondReleaseStoredIsThere() throws IOException {
+        unpack("data-v2.zip");
+        for (int start = 1; start <= 2; start++) {
+            try (Helenus node = Helenus.embedded().dataDirectory(directory).start()) {
+                EmbeddedSession session = node.session();
+                assertThat(session.execute("SELECT v FROM ks.by_g WHERE g = 10").one().get("v"))
+                        .isEqualTo("flushed");
+                assertThat(
+                                session.execute("SELECT k FROM ks.t WHERE v = 'conditional'")
+                                        .one()
+                                        .get("k"))
+                        .isEqualTo(2);
+                session.execute("ALTER TABLE big.t ADD added%d int".formatted(start));
+                assertThat(session.execute("SELECT toJson(d) AS d FROM big.t").one().get("d"))
+                        .isEqualTo("{\"a\": {\"a\": null}}");
+                assertThat(session.execute("SELECT * FROM big.t").one().get("n")).isEqualTo(7);
+                assertThatThrownBy(() -> session.execute("SELECT mask_default(v) FROM big.t"))
+                        .hasMessageContaining("the limit is 16777216");
+            }
+        }
+    }
+
     @Test
     void clientsExecuteWhatTheyHavePreparedThere() throws Exception {
-        unpack();
+        unpack("data-v1.zip");
         try (Helenus node = ReleasedData.start(directory, clock)) {
             for (String text : ReleasedData.PREPARED) {
                 byte[] id =
@@ -89,7 +115,7 @@ class ReleasedDataTest {
 
     @Test
     void itsSnapshotsCanBeLoaded() throws Exception {
-        unpack();
+        unpack("data-v1.zip");
         try (Helenus node = ReleasedData.start(directory, clock)) {
             EmbeddedSession session = node.session();
             session.execute("CREATE TABLE shop.gone (k int PRIMARY KEY, v int)");
