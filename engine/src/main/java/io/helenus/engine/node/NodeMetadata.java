@@ -132,7 +132,8 @@ public final class NodeMetadata implements AutoCloseable {
                                         ClusterPlans.register(joining(), options.tokens(), random)
                                                 .plan(state)),
                         steps,
-                        timer);
+                        timer,
+                        task -> Thread.ofVirtual().name("helenus-membership").start(task));
     }
 
     private void leaveLog() {

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Brings this node into its cluster, and nodes out of it. Each way is taken by one thread, which waits.
+/// Runs this node's bootstrap and decommission, and the removal of dead nodes. Each operation blocks one thread.
 public final class Membership {
     private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
     private static final long JOIN_NANOS = TimeUnit.SECONDS.toNanos(60); // without a majority
@@ -30,31 +31,34 @@ public final class Membership {
     private final MembershipChange entry;
     private final TopologyChangeDriver steps;
     private final Timer timer;
-    private final AtomicInteger busy =
-            new AtomicInteger(); // ways into the cluster that are taken now
+    private final Executor threads;
+    private final AtomicInteger busy = new AtomicInteger(); // join steps in progress
     private volatile @Nullable RangeMovements movements;
     private volatile boolean decommissioning;
     private volatile Supplier<CompletionStage<Void>> handover =
             () -> CompletableFuture.completedStage(null);
 
-    /// @param entry of this node
+    /// @param entry the change that joins this node to the cluster
+    /// @param threads runs each decommission or removal on a thread that may block
     public Membership(
             ClusterMetadata cluster,
             MembershipChange entry,
             TopologyChangeDriver steps,
-            Timer timer) {
+            Timer timer,
+            Executor threads) {
         this.cluster = cluster;
         this.entry = entry;
         this.steps = steps;
         this.timer = timer;
+        this.threads = threads;
     }
 
-    /// Before any node comes or goes.
+    /// Must be called before any node joins or leaves.
     ///
-    /// @param keptWrites gives others what this node keeps for them
-    public void movesRowsWith(RangeMovements rows, Supplier<CompletionStage<Void>> keptWrites) {
+    /// @param hintHandover hands this node's hints and batchlog over to other nodes
+    public void movesRowsWith(RangeMovements rows, Supplier<CompletionStage<Void>> hintHandover) {
         movements = rows;
-        handover = keptWrites;
+        handover = hintHandover;
     }
 
     /// Takes the steps into the cluster that are left. Once the node is registered it waits for a
@@ -107,9 +111,9 @@ public final class Membership {
         return outcome instanceof Outcome.Unavailable || outcome instanceof Outcome.Unknown;
     }
 
-    /// Takes this node out. Complete with the outcome that ended it: unchanged if it is out.
+    /// Decommissions this node. Completes with the last outcome, which is `Unchanged` if the node has left.
     ///
-    /// @param endOfRequests has no client ask this node any more, when its rows are elsewhere
+    /// @param endOfRequests stops serving clients; runs once streaming has finished
     public CompletionStage<Outcome> leave(Runnable endOfRequests) {
         decommissioning = true;
         return takeOut(
@@ -133,14 +137,14 @@ public final class Membership {
         return decommissioning;
     }
 
-    /// Takes another node out that is down for good. Complete as [#leave].
+    /// Removes another node that is permanently down. Completes like [#leave].
     public CompletionStage<Outcome> remove(UUID hostId) {
         return takeOut(hostId, state -> move(state, hostId));
     }
 
     private CompletionStage<Outcome> takeOut(UUID hostId, TopologyChangeDriver.Mover mover) {
         CompletableFuture<Outcome> end = new CompletableFuture<>();
-        Runnable way =
+        Runnable operation =
                 () -> {
                     try {
                         Outcome outcome =
@@ -153,7 +157,7 @@ public final class Membership {
                         boolean isRemoved =
                                 outcome instanceof Outcome.Unchanged
                                         && !hostId.equals(cluster.hostId());
-                        if (isRemoved) { // another one decides in its place
+                        if (isRemoved) { // replace it as a metadata member
                             while (cluster.state().suggestedMember() != null
                                     && TopologyChangeDriver.await(
                                                     cluster.propose(ClusterPlans.fillMembers()))
@@ -166,7 +170,7 @@ public final class Membership {
                         boolean _ = end.completeExceptionally(e);
                     }
                 };
-        var _ = Thread.ofVirtual().name("helenus-membership").start(way);
+        threads.execute(operation);
         return end;
     }
 

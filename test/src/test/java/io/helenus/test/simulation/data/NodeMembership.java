@@ -4,14 +4,14 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
-import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.MembershipChange;
-import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.topology.Membership;
 import io.helenus.engine.topology.RangeMovements;
 import io.helenus.engine.topology.StreamProgress;
 import io.helenus.engine.topology.TopologyChangeDriver;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -21,38 +21,36 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Brings the node of a process into its cluster, and nodes out of it, as `engine.node` does it.
+/// Calls the product's [Membership] for one process, and repeats an operation whose outcome is unknown, as an
+/// operator would.
 final class NodeMembership {
-    private static final long AGAIN_NANOS = SECOND / 2;
+    private static final long RETRY_NANOS = SECOND / 2;
 
     private final NodeProcess process;
-    private final FollowedCluster cluster;
-    private final TopologyChangeDriver steps;
+    private final Membership membership;
     private final RangeMovements movements;
-    private final Supplier<CompletionStage<Void>> farewell;
     private final Executor threads;
-    private final Set<UUID> underWay = new HashSet<>(); // asked, never iterated
-    private @Nullable String failure; // of the last change, as its operator sees it
+    private final Set<UUID> inProgress = new HashSet<>(); // never iterated
+    private @Nullable String failure; // of the last operation, as its operator sees it
 
-    /// @param farewell gives others what this node keeps for them
+    /// @param handover hands this node's hints and batchlog over to other nodes
     NodeMembership(
             NodeProcess process,
             FollowedCluster cluster,
             TopologyChangeDriver steps,
             RangeMovements movements,
-            Supplier<CompletionStage<Void>> farewell,
+            Supplier<CompletionStage<Void>> handover,
             Executor threads) {
         this.process = process;
-        this.cluster = cluster;
-        this.steps = steps;
         this.movements = movements;
-        this.farewell = farewell;
         this.threads = threads;
+        membership =
+                new Membership(
+                        cluster, join(process.node.registration()), steps, process::later, threads);
+        membership.movesRowsWith(movements, handover);
     }
 
-    /// Takes the steps into the cluster that are left.
-    void enter() {
-        ClusterNode self = process.node.registration();
+    private static MembershipChange join(ClusterNode self) {
         ClusterPlans.Joining joining =
                 new ClusterPlans.Joining(
                         self.hostId(),
@@ -62,70 +60,69 @@ final class NodeMembership {
                         self.release(),
                         self.tokens().size(),
                         DataCluster.REPLICAS);
-        take(
-                MembershipChange.join(
-                        self.hostId(),
-                        ClusterPlans.register(joining, self.tokens(), new SplittableRandom(1))));
+        return MembershipChange.join(
+                self.hostId(),
+                ClusterPlans.register(joining, self.tokens(), new SplittableRandom(1)));
     }
 
-    /// Takes a node out: this one, or another that is down for good.
+    /// Starts or resumes the bootstrap.
+    void enter() {
+        UUID hostId = process.node.hostId();
+        inProgress.add(hostId);
+        threads.execute(() -> {
+            try {
+                membership.enter();
+                inProgress.remove(hostId);
+            } catch (IOException | RuntimeException e) {
+                failed(hostId, e);
+            }
+        });
+    }
+
+    /// Decommissions this node, or removes another one that is permanently down.
     void leave(UUID hostId) {
-        take(
-                hostId.equals(cluster.hostId())
-                        ? MembershipChange.leave(hostId)
-                        : MembershipChange.remove(hostId));
-    }
-
-    private void take(MembershipChange change) {
-        if (underWay.add(change.hostId())) {
-            threads.execute(() -> takeSteps(change));
+        if (!inProgress.add(hostId)) {
+            return;
         }
+        CompletionStage<Outcome> end =
+                hostId.equals(process.node.hostId())
+                        ? membership.leave(this::stopServing)
+                        : membership.remove(hostId);
+        var _ =
+                end.whenComplete((outcome, thrown) -> {
+                    if (thrown instanceof Exception e) {
+                        failed(hostId, e);
+                    } else {
+                        ended(hostId, outcome);
+                    }
+                });
     }
 
-    private void takeSteps(MembershipChange change) {
+    private void stopServing() {
         try {
-            Outcome outcome = steps.take(change, new Work(change.hostId()), 0);
-            process.say(() -> "has ended the change of %s: %s".formatted(change.hostId(), outcome));
-            underWay.remove(change.hostId());
-            if (outcome instanceof Outcome.Unknown) {
-                process.later(AGAIN_NANOS, () -> take(change));
-            } else if (!(outcome instanceof Outcome.Unchanged)) {
-                throw new IOException(outcome.told("A node does not come or go"));
-            }
-        } catch (IOException | RuntimeException e) {
-            underWay.remove(change.hostId());
-            failure = e.getMessage();
-            process.later(0, () -> process.failed("a change of the cluster fails", e));
+            var _ = TopologyChangeDriver.await(process.endRequests());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private final class Work implements TopologyChangeDriver.Mover {
-        private final UUID hostId;
-
-        Work(UUID hostId) {
-            this.hostId = hostId;
-        }
-
-        @Override
-        public void move(ClusterState state) throws IOException {
-            ClusterNode subject = state.node(hostId);
-            if (subject == null) {
-                throw new IOException("No rows can be moved for " + hostId);
-            }
-            var _ = TopologyChangeDriver.await(movements.move(state, subject));
-        }
-
-        @Override
-        public void settled(ClusterState state) throws IOException {
-            ClusterNode subject = state.node(hostId);
-            boolean isLeaving = subject != null && subject.state() == NodeState.DEPARTED;
-            if (isLeaving && hostId.equals(cluster.hostId())) {
-                var _ = TopologyChangeDriver.await(farewell.get());
-            }
+    private void ended(UUID hostId, Outcome outcome) {
+        process.say(() -> "has ended the change of %s: %s".formatted(hostId, outcome));
+        inProgress.remove(hostId);
+        if (outcome instanceof Outcome.Unknown) {
+            process.later(RETRY_NANOS, () -> leave(hostId));
+        } else if (!(outcome instanceof Outcome.Unchanged)) {
+            failed(hostId, new IOException(outcome.told("A node cannot leave")));
         }
     }
 
-    /// How far the rows are that it fetches, and why the last change has failed.
+    private void failed(UUID hostId, Exception cause) {
+        inProgress.remove(hostId);
+        failure = cause.getMessage();
+        process.later(0, () -> process.failed("a change of the cluster fails", cause));
+    }
+
+    /// Streaming progress, and why the last operation failed.
     String told() {
         StreamProgress report = movements.report();
         return (report == null ? "" : report.toString()) + (failure == null ? "" : failure);

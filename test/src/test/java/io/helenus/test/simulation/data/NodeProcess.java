@@ -371,7 +371,7 @@ public final class NodeProcess {
                         epochs,
                         steps,
                         movements,
-                        () -> endRequests().thenCompose(_ -> coordinator.handOver(handoff)),
+                        () -> coordinator.handOver(handoff),
                         threads);
         handoff.deliverWith(coordinator::deliver);
         messages.start();
@@ -469,7 +469,7 @@ public final class NodeProcess {
     }
 
     /// Answers what clients have asked, and takes no more of them.
-    private CompletableFuture<Void> endRequests() {
+    CompletableFuture<Void> endRequests() {
         isClosed = true;
         CompletableFuture<Void> end = new CompletableFuture<>();
         awaitAnswers(end);
