@@ -1,74 +1,90 @@
-/// Hinted handoff: a write that a replica did not take is kept here, on this node's disk, and given to it
-/// when it is back. A *hint* is the payload of the message that the replica did not take, with the host that
-/// it is for, when the write began, and when it must not be delivered any more. This package knows bytes and host
-/// ids, and no schema.
+/// Hinted handoff: the coordinator stores a write that a replica missed on its own disk, and replays it when the
+/// replica is up. A *hint* consists of the write's payload, the target's host id, the time at which the write began,
+/// and an expiry time. Except for `HintSender`, this package treats payloads as opaque bytes.
 ///
-/// The coordinator calls [io.helenus.engine.hints.Hints#keep], gossip tells [io.helenus.engine.hints.Hints]
-/// who is up, and `engine.node` puts the parts together.
+/// `WriteRound` stores hints through `HintSink`, which leads to [io.helenus.engine.hints.Hints#keep]. Gossip reports
+/// liveness to [io.helenus.engine.hints.Hints#isUp]. `engine.node` does the wiring.
 ///
-/// | class          | what it is                                                                         |
-/// |----------------|------------------------------------------------------------------------------------|
-/// | `Hints`        | the front door: takes hints, decides whom to give theirs, and when                 |
-/// | `HintRules`    | which hints are kept and how fast they are delivered; operators change it          |
-/// | `HostHints`    | one host: whether it is up, and its figures                                        |
-/// | `HintFiles`    | finds at the start what is there                                                   |
-/// | `HintLog`      | the files of one host                                                              |
-/// | `HintFormat`   | their bytes                                                                        |
-/// | `HintReader`   | reads a file, past what is damaged                                                 |
-/// | `HintProgress` | up to where a file was taken                                                       |
-/// | `HintReplay`   | gives a host its hints, a page at a time                                           |
+/// | class | purpose |
+/// |---|---|
+/// | `Hints` | the entry point: accepts hints and schedules their replay |
+/// | `HintsOptions`, `HintRules` | the settings, and those that operators can change at run time |
+/// | `HintQueue`, `QueuedHint` | hints that have not reached a file yet |
+/// | `HostHints`, `HintLog` | the state and the files of one target |
+/// | `HintFiles`, `HintFile` | find the existing files at startup |
+/// | `HintFormat`, `HintCompression`, `HintWriter`, `HintReader` | encode, append and read records |
+/// | `HintReplay`, `HintPage` | replay one target's hints, a page at a time |
+/// | `HintSender` | sends one replayed hint to the right node |
+/// | `HintProgress` | the replay position in a file |
+/// | `HintCounts`, `HintStatistics`, `HintLoss`, `PendingHints` | metrics |
+///
+/// # Hint replay
+///
+/// 1. `Hints` starts a replay about a second after gossip reports the target up, or 10 s after storing a hint for a
+///    target that is already up. At most `max_hints_delivery_threads` targets are served at a time.
+/// 2. `HintReplay` reads the target's files, oldest first, and skips expired hints. It sends a page of up to 1,024
+///    hints or about 1 MiB and waits for all responses. `hinted_handoff_throttle` limits the rate.
+/// 3. `HintSender` removes the mutations of tables that were dropped or truncated since, and sends the hint as a write
+///    with its original timestamps. If the target has left the cluster or no longer owns the rows, `ReplayWriter` sends
+///    it to the current replicas instead.
+/// 4. After each page, `HintReplay` saves its position. It deletes a file once every hint in it has been acknowledged,
+///    permanently refused or has expired. Operators can also delete hints.
+/// 5. A timeout or an overloaded target ends the replay. It resumes at the first unacknowledged hint, after a delay
+///    that doubles from 2 s to 64 s. A hint that fails ten times while later ones succeed is dropped and logged.
+///
+/// A decommissioning node replays all its hints before it leaves. If a target is down, another node takes over its
+/// hints.
+///
+/// # Guarantees
+///
+/// Hints are best effort: none is stored for a target that has been down longer than `max_hint_window`, or when the
+/// queue or the disk is full. Read repair and anti-entropy repair cover those writes.
+///
+/// A hint survives a process crash once its `Written` callback has run, usually within a millisecond, and a power loss
+/// after `hints_flush_period`. A failed fsync is logged, and [io.helenus.engine.hints.Hints#forceAll] reports it to
+/// every caller whose hints it may have covered.
+///
+/// Hints are replayed in file order, at least once: after a restart a target may receive some again. An expired hint is
+/// never replayed, because it could resurrect data whose tombstone has been purged (`gc_grace_seconds`). The target may
+/// be this node itself, if its own replica dropped the write.
 ///
 /// # Threads
 ///
-/// Any thread may call `Hints`; a call never waits. Hints go into a queue that is bounded in bytes. The
-/// *owner*, an executor that runs one task at a time and may wait for disks, takes them from there and does
-/// everything else; timers only hand work to it. When the queue is full a hint is lost, and counted.
-///
-/// # What is promised
-///
-/// A hint is in a file, as far as a crash of the process is concerned, when `Written` is told so, usually
-/// within a millisecond. It is on stable storage after `hints_flush_period`. Hints are delivered in the order
-/// of their files, at least once: a host may get again what it took right before a restart. None is delivered
-/// after its time. A failed fsync is logged, and [io.helenus.engine.hints.Hints#forceAll] reports it to every caller whose
-/// hints it may have covered. The host of a hint may be this node itself, if its own replica dropped the write.
-///
-/// A file is deleted when all in it was taken, refused for good or too old, or when an operator wants it. What is
-/// kept for a host that has left the cluster goes to those who have its rows; before this node leaves, others get all
-/// that it keeps, be it to keep it on.
+/// Any thread may call `Hints`; no call blocks. Hints enter a queue that is bounded in bytes; if it is full, the hint
+/// is dropped and counted. The *owner*, a serial executor that may block on disk, drains the queue and does all other
+/// work. Timers only submit tasks to it.
 ///
 /// # Files
 ///
-/// `HOST-NUMBER.hints` in `hints_directory`; numbers ascend and are about the time in milliseconds. Files are
-/// only appended to, and never after a restart. Integers are big-endian.
+/// Files are named `HOST-NUMBER.hints`, in `hints_directory`. Numbers ascend and are roughly the time in milliseconds.
+/// Files are append-only, and are never appended to after a restart. Integers are big-endian.
 ///
-/// | part   | at | bytes | field       | meaning                                                       |
-/// |--------|---:|------:|-------------|---------------------------------------------------------------|
-/// | header |  0 |     4 | magic       | `HHNT`                                                        |
-/// | header |  4 |     4 | version     | 1; a node does not start with a higher one                    |
-/// | header |  8 |     8 | file id     | random                                                        |
-/// | header | 16 |    16 | host        | id of the host that the hints are for                         |
-/// | header | 32 |     4 | crc         | CRC32C of all before                                          |
-/// | record |  0 |     4 | marker      | the upper half of the file id; by it the next record is found |
-/// |        |    |       |             | after damage                                                  |
-/// | record |  4 |     4 | length      | of the payload as it is here, 1 to 256 MiB                    |
-/// | record |  8 |     4 | plain       | length of the payload before it was compressed; the same if   |
-/// |        |    |       |             | it was not                                                    |
-/// | record | 12 |     8 | made        | when the write began, in milliseconds since 1970              |
-/// | record | 20 |     8 | expires     | seconds since 1970                                            |
-/// | record | 28 |     4 | header crc  | CRC32C of file id, the record's offset, and all before        |
-/// | record | 32 |     4 | payload crc | CRC32C of file id, the record's offset, and the payload       |
-/// | record | 36 |     n | payload     | opaque, or an LZ4 block of it                                 |
+/// | part | offset | bytes | field | meaning |
+/// |---|---|---|---|---|
+/// | header | 0 | 4 | magic | `HHNT` |
+/// | header | 4 | 4 | version | 1; a node refuses to start if it finds a higher one |
+/// | header | 8 | 8 | file id | random |
+/// | header | 16 | 16 | host | the target's host id |
+/// | header | 32 | 4 | crc | CRC32C of the preceding bytes |
+/// | record | 0 | 4 | marker | the upper half of the file id; locates the next record after corruption |
+/// | record | 4 | 4 | length | of the stored payload, 1 byte to 256 MiB |
+/// | record | 8 | 4 | plain | length of the uncompressed payload; equal to `length` if it is not compressed |
+/// | record | 12 | 8 | made | when the write began, in milliseconds since 1970 |
+/// | record | 20 | 8 | expires | seconds since 1970 |
+/// | record | 28 | 4 | header crc | CRC32C of the file id, the record's offset and the preceding fields |
+/// | record | 32 | 4 | payload crc | CRC32C of the file id, the record's offset and the payload |
+/// | record | 36 | n | payload | opaque, or an LZ4 block of it |
 ///
-/// What is not a record at the end of a file is what a crash or a full disk left, and is passed over. If
-/// records follow, it is damage: the log names file, offset and bytes, and reading goes on with the next one.
-/// A file whose header is damaged gets the ending `.damaged` and is kept for whoever wants to look.
+/// An incomplete record at the end of a file comes from a crash or a full disk, and is skipped. Invalid bytes before a
+/// valid record are corruption: the log names the file, offset and length, and reading continues at that record. A file
+/// with a corrupt header gets the suffix `.damaged` and is kept for inspection.
 ///
-/// Beside a file that is being delivered lies one with the ending `.taken`. The last record in it counts:
+/// A file that is being replayed has a progress file with the suffix `.taken`. Its last record counts:
 ///
-/// | at | bytes | field    | meaning                                                                     |
-/// |---:|------:|----------|-----------------------------------------------------------------------------|
-/// |  0 |     8 | position | in the other file; all before was taken                                     |
-/// |  8 |     4 | crc      | CRC32C of the other file's id and the position                              |
+/// | offset | bytes | field | meaning |
+/// |---|---|---|---|
+/// | 0 | 8 | position | in the hint file; all hints before it are done |
+/// | 8 | 4 | crc | CRC32C of the hint file's id and the position |
 @NullMarked
 package io.helenus.engine.hints;
 

@@ -1,6 +1,61 @@
-/// The coordinator's read path: `ReadExecutor` reads locally or through `ReplicaReadMerger`, which merges the
-/// responses of several replicas and triggers `BlockingReadRepair`. Called by the query layer on the thread of the
-/// request.
+/// The coordinator's read path: it reads from as many replicas as the consistency level requires, merges their
+/// responses and performs read repair.
+///
+/// | class | purpose |
+/// |---|---|
+/// | `ReadCommand`, `PositionRange` | describe a read completely before it starts |
+/// | `ReadExecutor` | the entry point: chooses between a local and a replicated read |
+/// | `RowAccess` | the rows of a command, as cursors |
+/// | `AsyncRead` | a replicated read that no thread waits for |
+/// | `ReplicaReadMerger` | requests ranges in rounds, merges the responses and triggers read repair |
+/// | `ReadRound` | one request to the replicas of some ranges, with speculative retry |
+/// | `PartitionRanges` | the key ranges of a read by partition key |
+/// | `RangeReadAhead` | how many token ranges a scan requests at a time |
+/// | `ReplicaIndexScan`, `GroupedReads` | an index query across replicas, with one request per replica set |
+/// | `ReplicaDiff` | computes the mutations that each replica is missing |
+/// | `BlockingReadRepair`, `RepairRound` | send those mutations and wait for the acknowledgements |
+///
+/// Called by the query layer on the thread of the request, and by Paxos and anti-entropy repair. Responses arrive on
+/// any thread.
+///
+/// # Threads
+///
+/// - If the consistency level needs one replica and this node is a replica, the read is local. It runs on the event
+///   loop unless it needs a block from disk.
+/// - A read of one row or a few ranges sends its requests from the event loop, and runs there again when the responses
+///   have arrived (`AsyncRead`). No thread waits.
+/// - If that read needs read repair or a second round, it restarts on a virtual thread, which blocks. All other
+///   replicated reads start there.
+///
+/// # Requests and merging
+///
+/// The coordinator requests full data, including tombstones, and not digests: most responses cost less than a second
+/// round trip. A replica may end its response early ([io.helenus.engine.replica.protocol]). The coordinator merges, by
+/// timestamp as for SSTables, only up to the key that all responses cover, and then requests the rest.
+///
+/// Replicas are chosen in order of proximity, but a replica that is much slower than another in its data centre comes
+/// after that one. A failed replica is replaced by the next. If responses to a read by partition key take longer than
+/// the table's `speculative_retry`, the coordinator sends the request to one more replica and uses the first responses
+/// to arrive.
+///
+/// # Read repair
+///
+/// Read repair is part of every read that gets responses from more than one replica, unless the table sets `read_repair
+/// = 'NONE'`. It covers only the data that was read and the replicas that responded. There is no background read
+/// repair.
+///
+/// 1. `ReplicaReadMerger` passes the responses of a round to `ReplicaDiff`, which compares each with the merged result
+///    and builds mutations from the cells and tombstones that the replica is missing.
+/// 2. `BlockingReadRepair` sends these mutations to the stale replicas as ordinary writes, with their original
+///    timestamps. Live pending replicas get them too, because they may have streamed from a stale replica.
+///    `RepairRound` sends a mutation that exceeds a commit log record in parts, in order.
+/// 3. The read waits for every acknowledgement before it returns, so a later quorum read cannot return older data. If a
+///    replica refuses the write, the client gets a read failure; if it does not respond, a read timeout.
+///
+/// One exception remains: a write that was never acknowledged may be read and then disappear when its range moves.
+///
+/// Replicas omit tombstones older than `gc_grace_seconds` ([io.helenus.engine.replica.protocol.GracePeriod]). Otherwise
+/// read repair would copy them back to replicas that have purged them.
 @NullMarked
 package io.helenus.engine.coordinator.read;
 
