@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.admin.service.ClientPort;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.transport.NativeServer;
 import io.helenus.engine.transport.ServerEvent;
@@ -13,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /// The native protocol's port, which an operator may close and open again. Any thread; starting and
 /// stopping take turns.
-public final class ClientService implements AutoCloseable {
+public final class ClientService implements ClientPort, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
     private static final long DRAIN_MILLIS = 10_000;
 
@@ -39,6 +40,7 @@ public final class ClientService implements AutoCloseable {
     }
 
     /// Listens, or goes on doing so.
+    @Override
     public synchronized void start() throws IOException {
         if (closed) {
             throw new IOException("The node has been closed");
@@ -60,6 +62,7 @@ public final class ClientService implements AutoCloseable {
     }
 
     /// Answers what was asked, and listens no more.
+    @Override
     public synchronized void stop() throws InterruptedException {
         NativeServer running = server;
         if (running != null) {
@@ -70,6 +73,7 @@ public final class ClientService implements AutoCloseable {
     }
 
     /// The one that listens now.
+    @Override
     public @Nullable NativeServer server() {
         return server;
     }

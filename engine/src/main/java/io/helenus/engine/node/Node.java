@@ -91,7 +91,7 @@ public final class Node implements AutoCloseable {
     private @Nullable StorageEngine storage;
     private @Nullable NodeCompaction compaction;
     private volatile @Nullable ClientService clients;
-    private @Nullable AdminService admin;
+    private @Nullable NodeAdmin admin;
     private @Nullable ViewCheckService viewChecks; // before `admin`
     private @Nullable NodeMetadata metadata;
     private @Nullable AntiEntropyRepair repair; // null without other nodes
@@ -194,8 +194,7 @@ public final class Node implements AutoCloseable {
                                 tables::stored,
                                 placed,
                                 handoff);
-        ViewCheckService checks =
-                new ViewCheckService(coordinator, tables, definitions::current, wallMicros);
+        ViewCheckService checks = newViewChecks(coordinator, tables, definitions);
         viewChecks = checks;
         QueryProcessor queries =
                 newProcessor(
@@ -227,7 +226,8 @@ public final class Node implements AutoCloseable {
                         viewBuilds,
                         threads);
         upkeep.finishBatches(coordinator);
-        viewBuilds.begin(agreed, definitions::current, new LocalBaseRows(engine, coordinator));
+        viewBuilds.begin(
+                agreed.service(), definitions::current, new LocalBaseRows(engine, coordinator));
         viewBuilds.finishTruncations(engine.tables());
         opened.events()
                 .whenImported(table -> {
@@ -246,6 +246,7 @@ public final class Node implements AutoCloseable {
             listenForNodes(opened, coordinator);
         }
         startAdmin(
+                agreed,
                 engine,
                 definitions,
                 compacting,
@@ -316,6 +317,16 @@ public final class Node implements AutoCloseable {
                 cluster::view,
                 peerFacts,
                 seen -> epochOf(seen.node().endpoint()));
+    }
+
+    private ViewCheckService newViewChecks(
+            Coordinator coordinator, NodeCatalog tables, SchemaService definitions) {
+        return new ViewCheckService(
+                coordinator,
+                tables::stored,
+                definitions::current,
+                NodeThreads.virtualThreadPerTask("helenus-view-check"),
+                wallMicros);
     }
 
     private TracedRequests newTraced(
@@ -559,6 +570,7 @@ public final class Node implements AutoCloseable {
     }
 
     private void startAdmin(
+            NodeMetadata agreed,
             StorageEngine engine,
             SchemaService definitions,
             NodeCompaction compacting,
@@ -571,25 +583,27 @@ public final class Node implements AutoCloseable {
             TraceSampling sampling,
             NodeThreads threads)
             throws IOException {
+        NodeAdmin server = parts.add("administration", new NodeAdmin());
         AdminService started =
-                parts.add(
-                        "administration",
-                        new AdminService(
-                                options.clusterName(),
-                                engine,
-                                events,
-                                () -> local(definitions),
-                                cluster,
-                                clients,
-                                definitions.metadata(),
-                                repair,
-                                internode,
-                                viewBuilds::statuses,
-                                wallMicros));
-        admin = started;
+                new AdminService(
+                        options.clusterName(),
+                        engine,
+                        events::failures,
+                        () -> local(definitions),
+                        cluster,
+                        clients,
+                        agreed.service(),
+                        agreed.membership(),
+                        repair,
+                        internode,
+                        viewBuilds::statuses,
+                        server.workers(),
+                        NodeThreads.virtualThreadPerTask("helenus-repair"),
+                        wallMicros);
+        admin = server;
         InetSocketAddress address = options.operations().adminAddress();
         if (address != null) {
-            started.listen(
+            server.listen(
                     address,
                     options.transport().transport(),
                     withViewChecks(

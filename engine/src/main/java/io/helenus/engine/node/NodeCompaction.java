@@ -89,18 +89,18 @@ public final class NodeCompaction implements AutoCloseable {
     /// How a table is to be compacted.
     ///
     /// @throws RuntimeException if its options make no sense
-    public TableCompaction optionsOf(KeyspaceSchema keyspace, TableSchema table) {
+    TableCompaction optionsOf(KeyspaceSchema keyspace, TableSchema table) {
         HiddenCells hidden = HiddenCells.of(keyspace, table);
         return TableCompactions.of(table, hidden, options.allowUnsafeExpiration());
     }
 
     /// A table was opened or altered.
-    public void alter(TableStore store, KeyspaceSchema keyspace, TableSchema table) {
+    void alter(TableStore store, KeyspaceSchema keyspace, TableSchema table) {
         manager.alter(store, optionsOf(keyspace, table));
     }
 
     /// A table is about to be dropped.
-    public void forget(TableStore store) {
+    void forget(TableStore store) {
         manager.forget(store);
     }
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.admin.service.Internode;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
@@ -58,7 +59,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The thread `helenus-gossip` owns gossip and runs the timers of messages; it starts with the first
 /// thing to do.
-public final class NodeInternode implements AutoCloseable {
+final class NodeInternode implements Internode, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeInternode.class);
     private static final long WAIT_SECONDS = 10; // for the owner and the disk
 
@@ -117,10 +118,10 @@ public final class NodeInternode implements AutoCloseable {
         this.wallMicros = wallMicros;
         this.random = random;
         this.requests = requests;
-        owner = new ScheduledThreadPoolExecutor(1, NodeThreads.factory("helenus-gossip"));
+        owner = new ReportingScheduler(NodeThreads.factory("helenus-gossip"));
         timer = NodeThreads.timer(owner);
         seeds = new SeedResolver(options.seeds(), options.seedNames(), identity.self());
-        resolving = new ScheduledThreadPoolExecutor(1, NodeThreads.factory("helenus-seeds"));
+        resolving = new ReportingScheduler(NodeThreads.factory("helenus-seeds"));
         peers =
                 new PeerDirectory(
                         identity.hostId(),
@@ -499,7 +500,7 @@ public final class NodeInternode implements AutoCloseable {
         return active();
     }
 
-    /// All nodes that gossip knows.
+    @Override
     public CompletionStage<List<GossipNode>> nodes() {
         return active().thenCompose(GossipService::nodes);
     }
@@ -510,24 +511,24 @@ public final class NodeInternode implements AutoCloseable {
         return messages == null ? 0 : messages.epochOf(node);
     }
 
-    /// What went between this node and each other one.
+    @Override
     public List<PeerStatistics> statistics() {
         NettyTransport made = transport;
         return made == null ? List.of() : made.statistics();
     }
 
-    /// Messages of each verb; empty as long as there were none.
+    @Override
     public List<VerbStatistics> verbs() {
         Messenger messages = messenger;
         return messages == null ? List.of() : messages.statistics();
     }
 
-    /// Whether the node that is registered at an address can be reached there, as far as is known.
+    @Override
     public boolean isUp(Endpoint endpoint) {
         return gossip != null && peers.isUp(endpoint);
     }
 
-    /// Tells the others that this node goes down.
+    @Override
     public CompletionStage<Void> goodbye() {
         GossipService running = gossip;
         return running == null ? CompletableFuture.completedStage(null) : running.shutdown();

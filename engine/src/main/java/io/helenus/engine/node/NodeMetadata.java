@@ -20,6 +20,7 @@ import io.helenus.engine.metadatalog.NodeIdentity;
 import io.helenus.engine.metadatalog.RestoreDetector;
 import io.helenus.engine.metadatalog.SchemaStore;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schemaservice.LocalMetadata;
 import io.helenus.engine.topology.Membership;
 import io.helenus.engine.topology.TopologyChangeDriver;
 import io.helenus.gossip.Endpoint;
@@ -51,7 +52,7 @@ import org.slf4j.LoggerFactory;
 /// The node's part in what its cluster agrees on: its metadata log with the threads that look after it,
 /// who the node is, and its way into the cluster. Any thread; what begins and what enters waits, and is for
 /// the thread that starts the node.
-public final class NodeMetadata implements AutoCloseable {
+final class NodeMetadata implements LocalMetadata, AutoCloseable {
     /// Where the metadata is, in the data directory.
     static final String DIRECTORY = "metadata";
 
@@ -96,7 +97,7 @@ public final class NodeMetadata implements AutoCloseable {
         this.history = history;
         this.identity = identity;
         this.random = random;
-        owner = new ScheduledThreadPoolExecutor(1, NodeThreads.factory("helenus-metadata"));
+        owner = new ReportingScheduler(NodeThreads.factory("helenus-metadata"));
         owner.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         timer = NodeThreads.timer(owner);
         applier =
@@ -141,6 +142,7 @@ public final class NodeMetadata implements AutoCloseable {
     }
 
     /// Runs something on the thread that applies what was agreed on, and waits for it.
+    @Override
     public void apply(Runnable change) {
         try {
             applier.submit(change).get();
@@ -322,11 +324,12 @@ public final class NodeMetadata implements AutoCloseable {
 
     // ---- who the node is
 
+    @Override
     public MetadataService service() {
         return service;
     }
 
-    public NodeIdentity identity() {
+    NodeIdentity identity() {
         return identity;
     }
 
@@ -339,6 +342,7 @@ public final class NodeMetadata implements AutoCloseable {
     }
 
     /// Tokens that this node owns, or will own.
+    @Override
     public List<Long> tokens() {
         ClusterState state = service.current();
         ClusterNode node = state == null ? null : state.node(identity.hostId());
@@ -346,17 +350,20 @@ public final class NodeMetadata implements AutoCloseable {
     }
 
     /// A store with the schema that the log led to.
+    @Override
     public SchemaStore newSchemaStore() {
         ClusterState state = service.current();
         return new SchemaStore(state == null ? history.schema() : state.schema());
     }
 
+    @Override
     public List<MetadataHistory.Dropped> dropped(SchemaStore store) {
         return history.dropped(store.schema());
     }
 
     /// Whether there is another node, or may be. A new node that is its own only seed cannot be sure:
     /// it may have lost its data directory.
+    @Override
     public boolean hasOthers() {
         ClusterState state = service.current();
         ClusterOptions cluster = options.cluster();
@@ -496,7 +503,7 @@ public final class NodeMetadata implements AutoCloseable {
     }
 
     /// Who comes and goes.
-    public Membership membership() {
+    Membership membership() {
         return membership;
     }
 

@@ -2,6 +2,7 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -58,7 +59,7 @@ public final class NodeThreads implements AutoCloseable {
         return pool;
     }
 
-    public static ThreadFactory factory(String name) {
+    static ThreadFactory factory(String name) {
         AtomicInteger number = new AtomicInteger();
         return work -> {
             Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
@@ -74,6 +75,12 @@ public final class NodeThreads implements AutoCloseable {
                 .name(name)
                 .uncaughtExceptionHandler(NodeThreads::logUncaught)
                 .factory();
+    }
+
+    /// Runs each task on a new virtual thread whose failure is logged.
+    static Executor virtualThreadPerTask(String name) {
+        ThreadFactory threads = virtualFactory(name);
+        return task -> threads.newThread(task).start();
     }
 
     private static void logUncaught(Thread thread, Throwable thrown) {
@@ -103,7 +110,7 @@ public final class NodeThreads implements AutoCloseable {
     }
 
     /// Waits so long for what still runs; an interruption ends the waiting and is kept.
-    public static void awaitEnd(ExecutorService executor, long seconds) {
+    static void awaitEnd(ExecutorService executor, long seconds) {
         try {
             boolean _ = executor.awaitTermination(seconds, TimeUnit.SECONDS);
         } catch (InterruptedException e) {

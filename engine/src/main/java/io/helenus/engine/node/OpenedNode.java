@@ -3,11 +3,11 @@ package io.helenus.engine.node;
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.node.log.StorageLog;
+import io.helenus.engine.node.tables.NodeVirtualTables;
 import io.helenus.engine.query.FunctionDefinitions;
 import io.helenus.engine.query.plan.ViewWhere;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schemaservice.SchemaService;
-import io.helenus.engine.schemaservice.StoredTables;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.topology.TableOwnership;
@@ -90,7 +90,7 @@ record OpenedNode(
                         NodeMetadata.open(
                                 options,
                                 files.metadata(),
-                                SchemaService.views(),
+                                NodeVirtualTables.systemViews(),
                                 nanoTime,
                                 random));
         ownership.follow(agreed.service(), compacting.compactions());

@@ -13,8 +13,6 @@ import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.metadatalog.MetadataHistory;
 import io.helenus.engine.metadatalog.SchemaListener;
 import io.helenus.engine.metadatalog.SchemaStore;
-import io.helenus.engine.node.NodeMetadata;
-import io.helenus.engine.node.tables.PeerTableSource;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.schema.Schema;
@@ -26,17 +24,7 @@ import io.helenus.engine.schema.ddl.DdlContext;
 import io.helenus.engine.schema.ddl.DdlPlan;
 import io.helenus.engine.schema.ddl.FunctionSupport;
 import io.helenus.engine.schema.ddl.ViewSupport;
-import io.helenus.engine.schema.system.AttachedIndexesTable;
-import io.helenus.engine.schema.system.CacheKeyTables;
-import io.helenus.engine.schema.system.CompactionTables;
-import io.helenus.engine.schema.system.IndexFilesTable;
-import io.helenus.engine.schema.system.NodeViews;
-import io.helenus.engine.schema.system.PendingHintsTable;
-import io.helenus.engine.schema.system.PropertiesTable;
-import io.helenus.engine.schema.system.QueriesTable;
-import io.helenus.engine.schema.system.SnapshotsTable;
 import io.helenus.engine.schema.system.SystemSchema;
-import io.helenus.engine.schema.system.TableViews;
 import io.helenus.engine.transport.EventSink;
 import io.helenus.engine.transport.ServerEvent;
 import java.io.IOException;
@@ -54,9 +42,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's schema, which is what its cluster agreed on: proposes DDL statements, answers who made them,
-/// and sees to what follows from a change: tables are opened, altered and dropped, clients hear of it. Any
-/// thread, if nothing else is said.
+/// Serves the schema that the cluster has committed. Proposes DDL statements to the metadata log and, when a change
+/// is applied, updates the stored tables and sends schema change events to clients. Any thread, unless noted.
 public final class SchemaService implements SchemaAuthority, SchemaListener {
     private static final Logger LOG = LoggerFactory.getLogger(SchemaService.class);
 
@@ -66,9 +53,9 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     private static final long MAJORITY_NANOS = TimeUnit.MILLISECONDS.toNanos(600);
     private static final int DEFAULT_REPLICATION_FACTOR = 1;
 
-    private final NodeMetadata metadata;
+    private final LocalMetadata metadata;
     private final SchemaStore store;
-    private final StoredTables tables;
+    private final TableLifecycle tables;
     private final EventSink events;
     private final LongSupplier wallMicros;
     private final Supplier<UUID> tableIds;
@@ -81,8 +68,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     private @Nullable RuntimeException applyFailure;
 
     private SchemaService(
-            NodeMetadata metadata,
-            StoredTables tables,
+            LocalMetadata metadata,
+            TableLifecycle tables,
             EventSink events,
             LongSupplier wallMicros,
             Supplier<UUID> tableIds,
@@ -104,8 +91,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     ///
     /// @throws IOException if the directory cannot be read
     public static SchemaService open(
-            NodeMetadata metadata,
-            StoredTables tables,
+            LocalMetadata metadata,
+            TableLifecycle tables,
             LongSupplier wallMicros,
             TimeUuids uuids,
             EventSink events,
@@ -156,33 +143,13 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         }
     }
 
-    /// What `system_views` has.
-    public static List<TableSchema> views() {
-        List<TableSchema> views = new ArrayList<>(NodeViews.definitions());
-        views.addAll(TableViews.definitions());
-        views.addAll(CacheKeyTables.definitions());
-        views.add(PropertiesTable.definition());
-        views.add(CompactionTables.SSTABLE_TASKS);
-        views.add(SnapshotsTable.definition());
-        views.add(QueriesTable.definition());
-        views.add(PendingHintsTable.definition());
-        views.add(AttachedIndexesTable.definition());
-        views.add(IndexFilesTable.definition());
-        views.addAll(PeerTableSource.definitions());
-        return views;
-    }
-
     @Override
     public Schema current() {
         return store.schema();
     }
 
-    public NodeMetadata metadata() {
-        return metadata;
-    }
-
     public UUID hostId() {
-        return metadata.identity().hostId();
+        return metadata.service().hostId();
     }
 
     public List<Long> tokens() {

@@ -16,8 +16,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Makes of a table's schema what compaction needs to know. Options have been checked when they were
-/// given; here stand their defaults, which are Cassandra's.
+/// Converts a table's schema into its compaction settings. The options were validated by the DDL statement; this
+/// class supplies the defaults, which are Cassandra's.
 public final class TableCompactions {
     private static final long MIB = 1L << 20;
     private static final int FILES_MAX = 32;

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 final class TidyTest {
     private static final int FILE_LINES_MAX = 1_000;
     private static final int METHOD_LINES_MAX = 100;
+    private static final int FOLDER_FILES_MAX = 40;
     private static final int PROSE_CHARS_MIN = 60;
 
     /// May only shrink. Lines that a file had when it was exempted, by its path from the root.
@@ -90,6 +91,19 @@ final class TidyTest {
                                 .toList())
                 .as("exemptions that are no longer needed")
                 .isEmpty();
+    }
+
+    @Test
+    void mainFoldersAreSmall() {
+        Map<Path, Long> files =
+                SOURCES.keySet().stream()
+                        .filter(path -> path.toString().contains("/src/main/"))
+                        .collect(
+                                Collectors.groupingBy(
+                                        TidyTest::folder, TreeMap::new, Collectors.counting()));
+        assertThat(files).isNotEmpty();
+        files.values().removeIf(count -> count <= FOLDER_FILES_MAX);
+        assertThat(files).as("folders with more than %d source files", FOLDER_FILES_MAX).isEmpty();
     }
 
     private static long lines(String path) {

@@ -1,8 +1,6 @@
 package io.helenus.engine.admin.service;
 
 import io.helenus.engine.admin.AdminException;
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.AdminServer;
 import io.helenus.engine.admin.ClusterView;
 import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.admin.RepairReport;
@@ -13,13 +11,9 @@ import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.ReplicaShortage;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.gossip.GossipNode;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.messaging.PeerStatistics;
 import io.helenus.engine.messaging.VerbStatistics;
-import io.helenus.engine.node.ClientService;
-import io.helenus.engine.node.NodeInternode;
-import io.helenus.engine.node.NodeMetadata;
-import io.helenus.engine.node.NodeThreads;
-import io.helenus.engine.node.log.StorageLog;
 import io.helenus.engine.repair.AntiEntropyRepair;
 import io.helenus.engine.repair.ReplicaSyncException;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -28,20 +22,18 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.schema.system.ViewBuildTables;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.topology.Membership;
 import io.helenus.engine.topology.TopologyChangeDriver;
 import io.helenus.engine.transport.ClientInfo;
-import io.helenus.engine.transport.IoTransport;
 import io.helenus.engine.transport.NativeServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -49,13 +41,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's operator side: answers what it is, closes and opens its port for clients, drains it.
-public final class AdminService implements NodeControl, AutoCloseable {
+/// Carries out operator commands on a running node: status, enabling and disabling the native protocol, drain,
+/// decommission, node removal and repair. Any thread.
+public final class AdminService implements NodeControl {
     private static final Logger LOG = LoggerFactory.getLogger(AdminService.class);
-    private static final int WORKERS = 4;
-    private static final int QUEUE = 256;
-    private static final long IDLE_SECONDS = 10;
-    private static final long END_SECONDS = 10;
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
     private static final long MICROS_PER_SECOND = 1_000_000;
     private static final String NO_MAJORITY =
@@ -74,72 +63,53 @@ public final class AdminService implements NodeControl, AutoCloseable {
 
     private final String clusterName;
     private final StorageEngine storage;
-    private final StorageLog log;
+    private final LongSupplier storageFailures;
     private final Supplier<NodeInfo> info;
     private final ClusterViewSource cluster;
     private final Supplier<List<ViewBuildTables.Status>> viewBuilds;
     private final LongSupplier wallMicros;
     private final long startedMicros;
-    private final ThreadPoolExecutor workers;
-    private final @Nullable ClientService clients;
-    private final NodeMetadata metadata;
+    private final Executor workers;
+    private final Executor repairs;
+    private final @Nullable ClientPort clients;
+    private final ClusterMetadata metadata;
+    private final Membership membership;
     private final @Nullable AntiEntropyRepair repair;
-    private final @Nullable NodeInternode internode;
-    private @Nullable AdminServer server; // of the thread that starts and closes
+    private final @Nullable Internode internode;
     private volatile Mode mode = Mode.NORMAL;
 
+    /// @param workers the threads of the admin server
+    /// @param repairs gives each repair a thread that may block for long
     public AdminService(
             String clusterName,
             StorageEngine storage,
-            StorageLog log,
+            LongSupplier storageFailures,
             Supplier<NodeInfo> info,
             ClusterViewSource cluster,
-            @Nullable ClientService clients,
-            NodeMetadata metadata,
+            @Nullable ClientPort clients,
+            ClusterMetadata metadata,
+            Membership membership,
             @Nullable AntiEntropyRepair repair,
-            @Nullable NodeInternode internode,
+            @Nullable Internode internode,
             Supplier<List<ViewBuildTables.Status>> viewBuilds,
+            Executor workers,
+            Executor repairs,
             LongSupplier wallMicros) {
         this.viewBuilds = viewBuilds;
         this.clusterName = clusterName;
         this.storage = storage;
-        this.log = log;
+        this.storageFailures = storageFailures;
         this.info = info;
         this.cluster = cluster;
         this.clients = clients;
         this.metadata = metadata;
+        this.membership = membership;
         this.repair = repair;
         this.internode = internode;
         this.wallMicros = wallMicros;
         startedMicros = wallMicros.getAsLong();
-        workers =
-                new ThreadPoolExecutor(
-                        WORKERS,
-                        WORKERS,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(QUEUE),
-                        NodeThreads.factory("helenus-admin"));
-        workers.allowCoreThreadTimeOut(true);
-    }
-
-    public void listen(
-            InetSocketAddress address, IoTransport transport, Collection<AdminRoute> routes)
-            throws IOException {
-        AdminServer started =
-                AdminServer.start(
-                        address,
-                        transport,
-                        NodeThreads.factory("helenus-admin-loop"),
-                        workers,
-                        routes,
-                        System::nanoTime);
-        server = started;
-        LOG.info("Listening for administration on {}", started.address());
-    }
-
-    public @Nullable InetSocketAddress address() {
-        return server == null ? null : server.address();
+        this.workers = workers;
+        this.repairs = repairs;
     }
 
     @Override
@@ -160,9 +130,7 @@ public final class AdminService implements NodeControl, AutoCloseable {
     @Override
     public CompletionStage<ClusterView> askedCluster() {
         // What a node answers says how far it is.
-        return metadata.service()
-                .agreed(metadata.service().epoch(), ASK_NANOS)
-                .thenApply(_ -> cluster.view());
+        return metadata.agreed(metadata.epoch(), ASK_NANOS).thenApply(_ -> cluster.view());
     }
 
     @Override
@@ -182,7 +150,7 @@ public final class AdminService implements NodeControl, AutoCloseable {
 
     @Override
     public long exceptions() {
-        return log.failures();
+        return storageFailures.getAsLong();
     }
 
     @Override
@@ -201,7 +169,7 @@ public final class AdminService implements NodeControl, AutoCloseable {
         return listening == null ? List.of() : listening.clients();
     }
 
-    private ClientService requireClients() {
+    private ClientPort requireClients() {
         if (clients == null) {
             throw AdminException.conflict(
                     "The node was started without a native protocol server"
@@ -257,11 +225,11 @@ public final class AdminService implements NodeControl, AutoCloseable {
         if (mode != Mode.NORMAL && mode != Mode.DRAINED) {
             throw AdminException.conflict("The node is " + mode);
         }
-        ClusterState state = metadata.service().state();
+        ClusterState state = metadata.state();
         if (state.nodes().size() == 1) {
             throw AdminException.conflict("The node is the only one of its cluster");
         }
-        ClusterNode self = state.node(metadata.service().hostId());
+        ClusterNode self = state.node(metadata.hostId());
         if (!isForced && self != null && self.state() == NodeState.NORMAL) {
             ReplicaShortage shortage = ReplicaShortage.without(self, state);
             if (shortage != null) {
@@ -273,7 +241,7 @@ public final class AdminService implements NodeControl, AutoCloseable {
         boolean hadClients = isServingClients();
         mode = Mode.LEAVING;
         LOG.info("Leaving the cluster");
-        return metadata.membership()
+        return membership
                 .leave(this::endRequests)
                 .thenApply(outcome -> requireDone("The node did not leave", outcome))
                 .whenComplete((_, failure) -> {
@@ -309,7 +277,7 @@ public final class AdminService implements NodeControl, AutoCloseable {
     private void requireAllUp(ClusterState state) {
         for (ClusterNode node : state.nodes().values()) {
             boolean isDown =
-                    !node.hostId().equals(metadata.service().hostId())
+                    !node.hostId().equals(metadata.hostId())
                             && internode != null
                             && !internode.isUp(node.endpoint());
             if (isDown && !state.userTables().isEmpty()) {
@@ -344,18 +312,18 @@ public final class AdminService implements NodeControl, AutoCloseable {
 
     @Override
     public CompletionStage<Void> removeNode(UUID hostId) {
-        ClusterNode node = metadata.service().state().node(hostId);
+        ClusterNode node = metadata.state().node(hostId);
         if (node == null) {
             throw AdminException.invalid("The cluster has no node " + hostId);
         }
-        if (hostId.equals(metadata.service().hostId())) {
+        if (hostId.equals(metadata.hostId())) {
             throw AdminException.conflict("That is this node itself: see decommission");
         }
         if (internode != null && internode.isUp(node.endpoint())) {
             throw AdminException.conflict("Node %s is up: decommission it there".formatted(node));
         }
         LOG.info("Removing node {}", node);
-        return metadata.membership()
+        return membership
                 .remove(hostId)
                 .thenApply(outcome -> requireDone("The node was not removed", outcome))
                 .thenAccept(_ -> LOG.info("Removed node {}", node));
@@ -364,7 +332,7 @@ public final class AdminService implements NodeControl, AutoCloseable {
     @Override
     public CompletionStage<RepairReport> repair(
             Collection<TableSchema> tables, boolean isPrimaryOnly) {
-        ClusterState state = metadata.service().state();
+        ClusterState state = metadata.state();
         if (repair == null || state.nodes().size() == 1) {
             return CompletableFuture.completedStage(new RepairReport(0, 0, 0));
         }
@@ -389,11 +357,11 @@ public final class AdminService implements NodeControl, AutoCloseable {
                                                 AdminException.Reason.FAILED,
                                                 "The replicas are not all the same: "
                                                         + e.getMessage()));
-                    } catch (IOException | RuntimeException e) {
+                    } catch (IOException | RuntimeException | Error e) {
                         boolean _ = end.completeExceptionally(e);
                     }
                 };
-        var _ = Thread.ofVirtual().name("helenus-repair").start(work);
+        repairs.execute(work);
         return end;
     }
 
@@ -408,8 +376,7 @@ public final class AdminService implements NodeControl, AutoCloseable {
         }
         AntiEntropyRepair.Report report = by.run(state, all, AntiEntropyRepair.Ranges.ALL);
         Outcome outcome =
-                TopologyChangeDriver.await(
-                        metadata.service().propose(ClusterPlans.rowsWerePlaced()));
+                TopologyChangeDriver.await(metadata.propose(ClusterPlans.rowsWerePlaced()));
         if (!(outcome instanceof Outcome.Committed) && !(outcome instanceof Outcome.Unchanged)) {
             throw new AdminException(
                     AdminException.Reason.FAILED,
@@ -445,14 +412,5 @@ public final class AdminService implements NodeControl, AutoCloseable {
     @Override
     public List<VerbStatistics> verbs() {
         return internode == null ? List.of() : internode.verbs();
-    }
-
-    @Override
-    public void close() {
-        if (server != null) {
-            server.close();
-        }
-        workers.shutdown();
-        NodeThreads.awaitEnd(workers, END_SECONDS);
     }
 }

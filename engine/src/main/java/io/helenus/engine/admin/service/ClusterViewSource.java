@@ -25,9 +25,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster as clients and operators of this node see it: the log's state, joined with what gossip
-/// says of other nodes and with what the node knows of itself. Any thread; nothing is kept but the
-/// sources.
+/// Builds the view of the cluster that clients and operators get, by joining the committed cluster state with gossip
+/// and this node's own state. Caches nothing. Any thread.
 public final class ClusterViewSource {
     private final Supplier<ClusterState> state;
     private final PeerFacts facts;

@@ -12,8 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import org.jspecify.annotations.Nullable;
 
-/// What other nodes have said of themselves in gossip, for threads that cannot wait for its owner. The
-/// owner of gossip writes; any thread reads.
+/// A thread-safe copy of the gossip state of each peer. The gossip thread writes; any thread reads.
 public final class PeerFacts implements GossipListener {
     private static final Facts NONE = new Facts(false, new TreeMap<>());
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.admin.service;
 
 import io.helenus.engine.admin.ClusterView;
-import io.helenus.engine.node.NodeMetadata;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
-/// How far the nodes of the cluster are with building materialized views, as this one knows. Any thread.
+/// Starts this node's materialized view builds and reports the build status of every node. Any thread.
 public final class ViewBuildStatus {
     private static final String STARTED = "STARTED";
     private static final String UNKNOWN = "UNKNOWN";
@@ -46,10 +46,10 @@ public final class ViewBuildStatus {
     }
 
     /// Goes on with what is not built, and takes in what is created.
-    public void begin(NodeMetadata agreed, Supplier<Schema> schema, BaseRowSource rows)
+    public void begin(ClusterMetadata metadata, Supplier<Schema> schema, BaseRowSource rows)
             throws IOException {
         builds.start(schema.get(), rows);
-        agreed.service().addListener((_, _) -> builds.follow(schema.get()));
+        metadata.addListener((_, _) -> builds.follow(schema.get()));
     }
 
     /// Makes those views anew that were truncated at the start: should rows have come to their tables since these were

@@ -5,7 +5,7 @@ import io.helenus.engine.admin.ViewCheckRoutes;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.node.NodeCatalog;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
@@ -17,26 +17,32 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Compares materialized views with their tables, each time on a thread of its own. Any thread.
+/// Compares materialized views with their base tables, on request and after an SSTable import. Any thread.
 public final class ViewCheckService implements ViewCheckRoutes.Checks {
     private static final Logger LOG = LoggerFactory.getLogger(ViewCheckService.class);
 
     private final Coordinator coordinator;
-    private final NodeCatalog tables;
+    private final BiFunction<KeyspaceSchema, TableSchema, ReplicatedTable> tables;
     private final Supplier<Schema> schema;
+    private final Executor threads;
     private final LongSupplier wallMicros;
     private final Map<UUID, TableSchema> toClean = new ConcurrentHashMap<>();
 
+    /// @param threads gives each check a thread that may block for long
     public ViewCheckService(
             Coordinator coordinator,
-            NodeCatalog tables,
+            BiFunction<KeyspaceSchema, TableSchema, ReplicatedTable> tables,
             Supplier<Schema> schema,
+            Executor threads,
             LongSupplier wallMicros) {
+        this.threads = threads;
         this.coordinator = coordinator;
         this.tables = tables;
         this.schema = schema;
@@ -58,11 +64,11 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
                                                 AdminException.Reason.FAILED,
                                                 "The view was not compared to its end: "
                                                         + e.getMessage()));
-                    } catch (RuntimeException e) {
+                    } catch (RuntimeException | Error e) {
                         boolean _ = end.completeExceptionally(e);
                     }
                 };
-        var _ = Thread.ofVirtual().name("helenus-view-check").start(work);
+        threads.execute(work);
         return end;
     }
 
@@ -80,8 +86,8 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
                 coordinator,
                 base,
                 view,
-                tables.stored(keyspace, base),
-                tables.stored(keyspace, view),
+                tables.apply(keyspace, base),
+                tables.apply(keyspace, view),
                 level,
                 wallMicros);
     }
@@ -96,7 +102,7 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
         }
         for (TableSchema view : keyspace.viewsOf(base)) {
             if (toClean.putIfAbsent(view.id(), view) == null) {
-                var _ = Thread.ofVirtual().name("helenus-view-check").start(() -> clean(view));
+                threads.execute(() -> clean(view));
             }
         }
     }

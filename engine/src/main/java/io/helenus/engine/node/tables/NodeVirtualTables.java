@@ -3,8 +3,11 @@ package io.helenus.engine.node.tables;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.system.AttachedIndexesTable;
 import io.helenus.engine.schema.system.CacheKeyTables;
+import io.helenus.engine.schema.system.CompactionTables;
 import io.helenus.engine.schema.system.EstimateTables;
+import io.helenus.engine.schema.system.IndexFilesTable;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.schema.system.NodeTables;
 import io.helenus.engine.schema.system.NodeViews;
@@ -112,5 +115,21 @@ public final class NodeVirtualTables {
         public void rows(RowConsumer consumer) {
             // There are none.
         }
+    }
+
+    /// The definitions of the tables in `system_views`.
+    public static List<TableSchema> systemViews() {
+        List<TableSchema> views = new ArrayList<>(NodeViews.definitions());
+        views.addAll(TableViews.definitions());
+        views.addAll(CacheKeyTables.definitions());
+        views.add(PropertiesTable.definition());
+        views.add(CompactionTables.SSTABLE_TASKS);
+        views.add(SnapshotsTable.definition());
+        views.add(QueriesTable.definition());
+        views.add(PendingHintsTable.definition());
+        views.add(AttachedIndexesTable.definition());
+        views.add(IndexFilesTable.definition());
+        views.addAll(PeerTableSource.definitions());
+        return views;
     }
 }

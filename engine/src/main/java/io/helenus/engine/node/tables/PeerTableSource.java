@@ -1,13 +1,13 @@
 package io.helenus.engine.node.tables;
 
 import io.helenus.engine.admin.GossipStates;
+import io.helenus.engine.admin.service.Internode;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.messaging.MessageTransport.DropReason;
 import io.helenus.engine.messaging.PeerStatistics;
 import io.helenus.engine.messaging.PeerStatistics.LaneStatistics;
-import io.helenus.engine.node.NodeInternode;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.GossipTable;
 import io.helenus.engine.schema.system.InternodeTables;
@@ -36,13 +36,13 @@ public final class PeerTableSource {
     /// Cassandra's names, for a node that is none of the cluster.
     private static final Location UNKNOWN = new Location("UNKNOWN_DC", "UNKNOWN_RACK");
 
-    private final Supplier<@Nullable NodeInternode> internode;
+    private final Supplier<@Nullable Internode> internode;
     private final Supplier<ClusterState> cluster;
 
     /// @param internode null as long as there is none
     /// @param cluster the current state
     public PeerTableSource(
-            Supplier<@Nullable NodeInternode> internode, Supplier<ClusterState> cluster) {
+            Supplier<@Nullable Internode> internode, Supplier<ClusterState> cluster) {
         this.internode = internode;
         this.cluster = cluster;
     }
@@ -61,7 +61,7 @@ public final class PeerTableSource {
     }
 
     private List<PeerStatistics> messages() {
-        NodeInternode others = internode.get();
+        Internode others = internode.get();
         return others == null ? List.of() : others.statistics();
     }
 
@@ -155,7 +155,7 @@ public final class PeerTableSource {
     }
 
     private List<GossipTable.Row> gossip() {
-        NodeInternode others = internode.get();
+        Internode others = internode.get();
         if (others == null) {
             return List.of();
         }

@@ -1,11 +1,9 @@
-package io.helenus.engine.schemaservice;
+package io.helenus.engine.node;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.index.ColumnIndex;
 import io.helenus.engine.metadatalog.MetadataHistory;
-import io.helenus.engine.node.NodeCompaction;
-import io.helenus.engine.node.OperationsOptions;
 import io.helenus.engine.schema.FileOptions;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
@@ -14,6 +12,7 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.schemaservice.TableLifecycle;
 import io.helenus.engine.storage.LogOrigin;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableBackup;
@@ -38,12 +37,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The tables of the schema in this node's storage: opens, alters and drops what storage and compaction
-/// have of them, as the schema says. Of the system keyspaces only [SystemSchema#stored] are there.
-///
-/// Of the thread that starts the node, and then of the one that applies what was agreed on; only
-/// [#requireUsable] is for any.
-public final class StoredTables {
+/// Opens, alters and drops tables in this node's storage engine and compaction manager. Of the system keyspaces,
+/// only [SystemSchema#stored] are stored. Blocks on flushes and truncations; see [TableLifecycle] for the threads.
+final class StoredTables implements TableLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(StoredTables.class);
 
     private final StorageEngine storage;
@@ -53,8 +49,7 @@ public final class StoredTables {
     /// Whose files the last process had not removed when it ended.
     private final List<TableSchema> halfDropped = new ArrayList<>();
 
-    public StoredTables(
-            StorageEngine storage, NodeCompaction compaction, OperationsOptions options) {
+    StoredTables(StorageEngine storage, NodeCompaction compaction, OperationsOptions options) {
         this.storage = storage;
         this.compaction = compaction;
         this.options = options;
@@ -77,8 +72,8 @@ public final class StoredTables {
         return !SchemaNames.isSystem(keyspace.name());
     }
 
-    /// At the start of the node. One whose manifest is damaged is not served.
-    void openAll(Schema schema) throws IOException {
+    @Override
+    public void openAll(Schema schema) throws IOException {
         for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
             if (!isStored(keyspace)) {
                 continue;
@@ -112,8 +107,8 @@ public final class StoredTables {
         }
     }
 
-    /// At the start of the node: tables of its own that it has used before.
-    void openOwn(Schema schema) throws IOException {
+    @Override
+    public void openOwn(Schema schema) throws IOException {
         for (TableSchema table : SystemSchema.stored()) {
             if (storage.hasFiles(name(table))) {
                 open(
@@ -123,18 +118,18 @@ public final class StoredTables {
         }
     }
 
-    /// Among other nodes it needs them all.
-    void createOwn(Schema schema) {
+    @Override
+    public void createOwn(Schema schema) {
         createOwn(schema, SystemSchema.stored());
     }
 
-    /// Somebody wants to know what is done for a request.
-    void createTraces(Schema schema) {
+    @Override
+    public void createTraces(Schema schema) {
         createOwn(schema, SystemSchema.traces());
     }
 
-    /// Long writes to tables with materialized views are noted in the batchlog.
-    void createBatchlog(Schema schema) {
+    @Override
+    public void createBatchlog(Schema schema) {
         boolean hasViews =
                 schema.keyspaces().values().stream()
                         .anyMatch(each ->
@@ -144,8 +139,8 @@ public final class StoredTables {
         }
     }
 
-    /// Any thread.
-    boolean has(TableSchema table) {
+    @Override
+    public boolean has(TableSchema table) {
         return storage.table(table.id()) != null;
     }
 
@@ -172,9 +167,8 @@ public final class StoredTables {
         return keyspace;
     }
 
-    /// Then those that were dropped when the last process ended, before it had removed their files: so that
-    /// the log's part of them is replayed.
-    void openHalfDropped(Collection<MetadataHistory.Dropped> halfway) {
+    @Override
+    public void openHalfDropped(Collection<MetadataHistory.Dropped> halfway) {
         for (MetadataHistory.Dropped dropped : halfway) {
             TableSchema table = dropped.table();
             if (!isStored(dropped.keyspace())) {
@@ -197,17 +191,15 @@ public final class StoredTables {
         }
     }
 
-    /// Has a commit log that is not of this schema end the start.
-    void expectLog(Schema schema, Collection<MetadataHistory.Dropped> dropped) {
+    @Override
+    public void expectLog(Schema schema, Collection<MetadataHistory.Dropped> dropped) {
         Set<UUID> ids = new HashSet<>();
         dropped.forEach(each -> ids.add(each.table().id()));
         storage.expectLogOf(new LogOrigin(schema.epoch(), ids));
     }
 
-    /// Removes them, after a replay: a snapshot of one then has all of it.
-    ///
-    /// @return whether nothing is left; if not, the next start tries it again
-    boolean finishDrops() throws IOException {
+    @Override
+    public boolean finishDrops() throws IOException {
         boolean done = true;
         for (TableSchema table : halfDropped) {
             drop(table);
@@ -217,8 +209,8 @@ public final class StoredTables {
         return done;
     }
 
-    /// Truncates the views of tables that were truncated when the last process ended. After a replay, before anybody writes.
-    void finishTruncations() {
+    @Override
+    public void finishTruncations() {
         for (TableStore table : storage.tables()) {
             for (UUID id : table.truncationsToFollow()) {
                 TableStore view = storage.table(id);
@@ -275,9 +267,8 @@ public final class StoredTables {
                 ColumnIndex.stored(table));
     }
 
-    /// What is logged once comes back at each start: so a table that nobody could open, for an option
-    /// that no rule has refused, is refused here.
-    void requireUsable(Schema before, Schema after) {
+    @Override
+    public void requireUsable(Schema before, Schema after) {
         for (KeyspaceSchema keyspace : after.keyspaces().values()) {
             if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
                 continue;
@@ -302,8 +293,8 @@ public final class StoredTables {
         }
     }
 
-    /// New tables are opened and changed ones altered before anybody can see them.
-    void prepare(Schema before, Schema after) {
+    @Override
+    public void prepare(Schema before, Schema after) {
         for (KeyspaceSchema keyspace : after.keyspaces().values()) {
             if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
                 continue;
@@ -359,8 +350,8 @@ public final class StoredTables {
         }
     }
 
-    /// Drops what the schema no longer has.
-    void dropGone(Schema before, Schema after) {
+    @Override
+    public void dropGone(Schema before, Schema after) {
         Map<UUID, TableSchema> gone = new HashMap<>();
         for (KeyspaceSchema keyspace : before.keyspaces().values()) {
             if (isStored(keyspace) && !keyspace.equals(after.keyspace(keyspace.name()))) {
