@@ -1,20 +1,20 @@
-/// What every package of this module names: the address of a node ([io.helenus.gossip.Endpoint])
-/// and its place ([io.helenus.gossip.Location]); and the reader of bytes that come from others
-/// ([io.helenus.gossip.CheckedInput]), which the formats of the cluster build on.
+/// The types shared by all packages of this module: a node's address ([io.helenus.gossip.Endpoint]), its data
+/// centre and rack ([io.helenus.gossip.Location]), and the bounds-checked reader for bytes from other nodes
+/// ([io.helenus.gossip.CheckedInput]), on which the cluster's wire formats are built.
 ///
-/// The module knows who is in the cluster and who owns what, and nothing else:
+/// The module covers cluster membership and token ownership:
 ///
-/// | package    | what it is                                                                   |
-/// |------------|------------------------------------------------------------------------------|
-/// | `ring`     | tokens, who owns which, replicas of a token, choice of tokens, ranges to move |
-/// | `snitch`   | where a node is                                                              |
-/// | `detector` | when a silent node counts as down                                            |
-/// | `exchange` | the gossip protocol and the round of discovery before it                     |
+/// | package    | job                                                                     |
+/// |------------|-------------------------------------------------------------------------|
+/// | `ring`     | tokens, ownership, replica placement, token allocation, range movements |
+/// | `snitch`   | the data centre and rack of each node                                   |
+/// | `detector` | failure detection                                                       |
+/// | `exchange` | the gossip protocol, and the shadow round that precedes it              |
 ///
-/// Everything here is either immutable or a state machine that is driven from outside: a message or
-/// a tick goes in with the time that it is, effects come out. No clocks, threads, sockets or files;
-/// all randomness comes from the generator that a constructor was given, and no decision follows
-/// the order of a hashed set. So a simulation of a thousand nodes and a real one run the same code.
+/// Every class is either immutable or a state machine that takes a message or a tick with the current time and
+/// returns effects. The module uses no clocks, threads, sockets or files. All randomness comes from an injected
+/// generator, and no decision depends on hash iteration order. A simulation of a thousand nodes therefore runs the
+/// same code as a real cluster.
 ///
 /// Imports between the packages point one way: `exchange` uses `detector`, `snitch` uses neither,
 /// and all may use this one.

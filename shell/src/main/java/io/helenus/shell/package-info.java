@@ -1,6 +1,5 @@
-/// The CQL shell: reads statements and commands from a terminal, a file or standard input, sends the
-/// statements to a Helenus or a Cassandra through the Java driver, and prints what comes back as
-/// `cqlsh` does.
+/// The CQL shell: reads statements and commands from a terminal, a file or standard input, sends the statements to
+/// Helenus or Cassandra through the Java driver, and prints the results as `cqlsh` does.
 ///
 /// ```
 /// ShellCommand ── options ──► Shell ──► InteractiveInput, PlainInput or BatchInput ── one statement ──►
@@ -21,11 +20,11 @@
 /// | `copy`       | the service interface of COPY                                    |
 /// | `text`       | decoding input files                                             |
 ///
-/// [ShellCommand] is the command line, mounted by the launcher as `helenus shell` and `cqlsh`;
-/// [Shell#run] is the same without a command line. Everything runs on the thread that called it; the
-/// driver's own threads only complete the future that this thread waits for, and a Ctrl-C interrupts
-/// that wait. Streams, environment variables, terminal and clock come in as a [ShellEnvironment], so
-/// that a test can be all of them. `CqlClient` is the seam to the server.
+/// [ShellCommand] is the command line, mounted by the launcher as `helenus shell` and `cqlsh`; [Shell#run] is the
+/// same without a command line. Everything runs on the thread that called it; the driver's own threads only
+/// complete the future that this thread waits for, and a Ctrl-C interrupts that wait. Streams, environment
+/// variables, terminal and clock come in as a [ShellEnvironment], so that tests can replace them. `CqlClient` is
+/// the seam to the server.
 ///
 /// | exit code | means                                                         |
 /// |----------:|---------------------------------------------------------------|
@@ -33,11 +32,11 @@
 /// |         1 | no connection, or the statements cannot be read               |
 /// |         2 | a statement or command failed, or the command line was wrong  |
 ///
-/// Statements are text in UTF-8, or what a byte order mark or `--input-encoding` says; what is not text is
-/// refused with its place, and of a file that has any nothing is run.
+/// Input is UTF-8, unless a byte order mark or `--input-encoding` specifies another encoding. Invalid bytes are
+/// reported with their position, and no statement of such a file is run.
 ///
-/// `InteractiveInput` edits lines and colours them, with JLine. Where input or output is no terminal, or
-/// `TERM` is `dumb` or not set, `PlainInput` writes prompts and answers, and no escape sequence ever.
+/// `InteractiveInput` edits lines and colours them, with JLine. Where input or output is not a terminal, or `TERM`
+/// is `dumb` or not set, `PlainInput` writes prompts and results without escape sequences.
 ///
 /// After a failed statement the rest of a file or of standard input is still run, as in `cqlsh`. An
 /// interactive session ends with 0 whatever failed in it.

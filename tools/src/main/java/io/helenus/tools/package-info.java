@@ -1,15 +1,15 @@
 /// The operators' programs, behind one command: `tools/bin/helenus COMMAND …`.
 ///
-/// The launcher finds a JDK and calls [io.helenus.tools.Main], which hands over to one class per
-/// command. Commands print what they were asked for on standard output, and everything else on standard
-/// error. Exit codes: 0 done, 1 the work failed, 2 the command line or a setting was wrong.
+/// The launcher finds a JDK and calls [io.helenus.tools.Main], which dispatches to one class per command. Commands
+/// print their results on standard output and everything else on standard error. Exit codes: 0 success, 1 failure,
+/// 2 invalid command line or setting.
 ///
-/// This is wiring: here are the process's own clock, environment, streams and threads. Only commands
-/// that run a node log, into `logs` in the node's directory (`conf/logback.xml`).
+/// This package supplies the process's real clock, environment, streams and threads. Only commands that run a node
+/// write a log, to `logs` in the node's directory (`conf/logback.xml`).
 ///
-/// Options are read by a parser of our own ([io.helenus.tools.ArgumentParser]), and only the shell and
-/// `helenus node` use picocli: its classes are of a format so old that the JVM refuses them a place in its cache of
-/// linked classes, without which a node starts in twice the time.
+/// [io.helenus.tools.ArgumentParser] parses the options of the commands that start a node. They avoid picocli
+/// because its class files are too old for the JVM's cache of linked classes, without which a node takes twice as
+/// long to start.
 @NullMarked
 package io.helenus.tools;
 

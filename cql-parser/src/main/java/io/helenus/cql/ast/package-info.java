@@ -1,6 +1,6 @@
-/// The syntax tree of CQL: what [io.helenus.cql.CqlParser] makes of a text, and
-/// a formatter turns back into one. Immutable sealed interfaces and records; any
-/// thread may share them. The query layer binds them to a schema; nothing here knows of one.
+/// The CQL syntax tree, which [io.helenus.cql.CqlParser] produces and the formatter turns back into text. It
+/// consists of immutable sealed interfaces and records, which any thread may share. The tree is independent of the
+/// schema; the query layer binds it.
 ///
 /// | root                | what                                                                  |
 /// |---------------------|-----------------------------------------------------------------------|
@@ -13,10 +13,9 @@
 ///
 /// **Names** are case-folded already unless they were quoted; see [Identifier].
 ///
-/// **Positions** belong to the text, not to the meaning, so two trees are equal wherever their
-/// words stood, and parsing a formatted tree gives an equal tree. Only the three leaves that stand
-/// for one word of the text carry a [Position], and leave it out of `equals`: [Identifier],
-/// [Term.Literal] and [Term.BindMarker]. Every error message names one of these.
+/// **Positions** do not affect equality, so parsing a formatted tree gives an equal tree. Only the three leaves
+/// that represent one token carry a [Position], and leave it out of `equals`: [Identifier], [Term.Literal] and
+/// [Term.BindMarker]. Every error message names one of these.
 ///
 /// **Shape.** The tree says what was written, not what it means: `{}` is an empty set literal
 /// although it may become a map, `(x)` is a tuple of one although it may only be parentheses, and

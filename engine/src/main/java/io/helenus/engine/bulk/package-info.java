@@ -1,31 +1,29 @@
-/// SSTables without a node: [io.helenus.engine.bulk.SSTableBulkWriter] takes rows through the same
-/// planning and encoding as an INSERT on a node, sorts what does not come sorted, and writes files that
-/// a node takes in as its own.
+/// Writes SSTables offline. [io.helenus.engine.bulk.SSTableBulkWriter] plans and encodes rows exactly like an
+/// INSERT on a node, sorts them if necessary, and writes SSTables that a node can import.
 ///
-/// Called by programs that load data, and by `helenus bulk`. A
-/// [io.helenus.engine.bulk.BulkAppender] belongs to one thread; there may be several for one writer.
-/// Sorting and writing run on the executor that the writer is given. Nothing here knows a node, a
-/// commit log or a memtable.
+/// Called by programs that load data, and by `helenus bulk`. A [io.helenus.engine.bulk.BulkAppender] belongs to one
+/// thread; there may be several for one writer. Sorting and writing run on the executor that the writer is given.
+/// The package does not depend on a node, a commit log or a memtable.
 ///
 /// # From rows to files
 ///
-/// An appender encodes a row as a mutation and copies its entries into a sort buffer. A full buffer is
-/// sorted by row key and becomes a *spill*, a temporary file. At the end spills and the buffers that
-/// are still in memory are merged: the space of tokens is cut into as many ranges as there are
-/// threads, of about equal size, and each range is merged into SSTables of its own, which are cut at
-/// the ends of partitions. Entries with the same key are reconciled as everywhere. Memory is that of
-/// the buffers, whatever the number of rows; too many spills for one merge are merged in groups first.
+/// An appender encodes a row as a mutation and copies its entries into a sort buffer. A full buffer is sorted by
+/// row key and becomes a *spill*, a temporary file. At the end spills and the buffers that are still in memory are
+/// merged: the token space is split into one range per thread, of about equal size, and each range is merged into
+/// SSTables of its own, which are split at partition boundaries. Entries with the same key are reconciled by the
+/// usual rules. Memory is bounded by the buffers, regardless of the row count; too many spills for one merge are
+/// merged in groups first.
 ///
-/// Rows that come in the order of their tokens and clusterings go straight into the SSTables.
+/// Rows that arrive in token and clustering order are written directly to SSTables.
 ///
-/// [io.helenus.engine.bulk.SSTableRenumbering] takes the same way with the entries of an SSTable whose
-/// columns have other numbers than those of the table where it is to go.
+/// [io.helenus.engine.bulk.SSTableRenumbering] uses the same path to rewrite an SSTable whose column ids differ
+/// from those of the target table.
 ///
-/// # A directory being written
+/// # Output directory
 ///
-/// Everything is written into a directory beside the one asked for, with `.incomplete` after its name,
-/// which gets its own name when all files are complete and durable: an output that was cut short is
-/// never mistaken for a whole one. The next run for the same output deletes it.
+/// The files are written to a sibling of the output directory with the suffix `.incomplete`. It is renamed when all
+/// files are complete and durable, so an interrupted run never looks complete. The next run for the same output
+/// deletes a leftover `.incomplete` directory.
 ///
 /// | file                 | holds                                                              |
 /// |----------------------|--------------------------------------------------------------------|

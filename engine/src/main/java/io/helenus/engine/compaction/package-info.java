@@ -1,53 +1,49 @@
-/// Turns many SSTables of a table into few: drops what is overwritten, deleted or expired.
+/// Compaction: merges a table's SSTables into fewer ones, and drops overwritten, deleted and expired data.
 ///
-/// All of it goes through one cursor merge that allocates nothing per row: the input files' cursors,
-/// merged, purged, written. **Strategies** choose what to compact; they are functions of what is known of
-/// the files and do no I/O. The **manager** owns who compacts what; each compaction is a sequence of
-/// short steps on the executor that the wiring gives, so that one can be throttled, stopped, and run
-/// in a simulation.
+/// Every compaction is one cursor merge that allocates nothing per row: the input cursors are merged, purged and
+/// written. **Strategies** choose the candidates; they are functions of SSTable metadata and do no I/O. The
+/// **manager** assigns SSTables to compactions. Each compaction is a sequence of short steps on an injected
+/// executor, so it can be throttled, stopped and run in a simulation.
 ///
-/// **Levels.** A file's level stands in the manifest and only leveled compaction minds it: nothing else
-/// depends on whether it is right, so a strategy may be changed at any time, and files from elsewhere begin
-/// in level 0. Files that can have a level as they are get it by an edit of the manifest.
+/// **Levels.** An SSTable's level is stored in the manifest, and only leveled compaction uses it. Correctness never
+/// depends on it, so the strategy can be changed at any time. Imported and streamed SSTables start in level 0. An
+/// SSTable that can change level without being rewritten is moved by a manifest edit.
 ///
-/// **Purging.** A deletion (or what has expired) goes only if it is older than `gc_grace_seconds`, and
-/// older than every timestamp that its partition has in files outside of the compaction, in damaged
-/// files, in files that are being received, in all memtables, and in what a replay of the commit log
-/// would bring back.
+/// **Purging.** A tombstone or expired cell is purged only if it is older than `gc_grace_seconds` and older than
+/// every timestamp that its partition has elsewhere: in SSTables outside the compaction, in corrupt SSTables, in
+/// SSTables being received, in any memtable, and in writes that a commit log replay would apply again.
 ///
-/// **What it costs others.** A step reads or writes some 2 MiB, however much of that is left out, and
-/// then pays the throttle. Blocks are read past the cache: what is cached is used, nothing is put there
-/// but filters of files outside that purging asks for. Files that do not overlap are read one after the
-/// other. The buffers of one compaction take about 200 KiB for each file that is open at a time, less where
-/// those are more than 64, and 300 KiB for each output; they are in
-/// what the node's memory leaves beside memtables, cache and requests. Outputs are forced every 32 MiB.
+/// **Resource use.** A step reads or writes about 2 MiB, including data that it drops, and then waits for the
+/// throttle. Reads use blocks that are already cached but do not fill the block cache, except with the Bloom
+/// filters of other SSTables that purging checks. SSTables that do not overlap are read sequentially. A compaction
+/// buffers about 200 KiB for each open input (less with more than 64) and 300 KiB for each output, out of the
+/// memory that is not assigned to memtables, the cache or requests. Outputs are fsynced every 32 MiB.
 ///
-/// **Failing and stopping.** Outputs are announced in the manifest before they are begun and come into
-/// the table in the edit that removes the inputs, so at any moment the table is as before or as after;
-/// what a crash leaves is deleted by the next start. One that fails leaves its table alone for a
-/// minute.
+/// **Failure and cancellation.** Outputs are announced in the manifest before they are created, and are added in
+/// the same edit that removes the inputs, so the replacement is atomic. Files left by a crash are deleted at the
+/// next startup. After a failed compaction, the table is not compacted for a minute.
 ///
-/// Called by the node's wiring (which says what a table's options are), by the operators' endpoint
-/// through [io.helenus.engine.compaction.Compactions], and by storage when files come and go.
+/// Called by the node, which supplies each table's options; by the admin endpoint, through
+/// [io.helenus.engine.compaction.Compactions]; and by storage when SSTables are added or removed.
 ///
 /// # `compaction_history`
 ///
-/// The compactions of the last week, in the data directory; appended to, never forced. Integers are
-/// big-endian, a string is an i32 length and UTF-8. It has no header: another layout would be another
-/// file. Reading ends at the first record that does not check out, and the file is then written anew
-/// without the rest, under a temporary name that is renamed.
+/// This file in the data directory records the compactions of the last week. It is appended to and never fsynced.
+/// Integers are big-endian; a string is an i32 length and UTF-8. There is no header, so a new layout needs a new
+/// file name. Reading stops at the first invalid record; the valid records are then written to a temporary file,
+/// which replaces the old one.
 ///
-/// | field        | type        | meaning                                                          |
-/// |--------------|-------------|------------------------------------------------------------------|
-/// | length       | i32         | of what follows the checksum                                     |
-/// | crc          | u32         | CRC32C of that                                                   |
-/// | id           | 16 bytes    |                                                                  |
-/// | completed at | i64         | milliseconds since 1970                                          |
-/// | bytes        | i64, i64    | of the files before, and after                                   |
-/// | keyspace     | string      |                                                                  |
-/// | table        | string      |                                                                  |
-/// | rows merged  | i32 n       | and n times: i32 number of files, i64 rows found in so many      |
-/// | properties   | i32 n       | and n times: string name, string value                           |
+/// | field        | type     | meaning                                                                |
+/// |--------------|----------|------------------------------------------------------------------------|
+/// | length       | i32      | of what follows the checksum                                           |
+/// | crc          | u32      | CRC32C of that                                                         |
+/// | id           | 16 bytes |                                                                        |
+/// | completed at | i64      | milliseconds since 1970                                                |
+/// | bytes        | i64, i64 | of the files before, and after                                         |
+/// | keyspace     | string   |                                                                        |
+/// | table        | string   |                                                                        |
+/// | rows merged  | i32 n    | and n times: i32 number of files, i64 rows merged from that many files |
+/// | properties   | i32 n    | and n times: string name, string value                                 |
 @NullMarked
 package io.helenus.engine.compaction;
 

@@ -1,13 +1,12 @@
-/// What an operator may set, and where it comes from: `conf/helenus.yaml`, then the command line.
+/// The node's settings, read from `conf/helenus.yaml` and then from the command line.
 ///
 /// [io.helenus.engine.config.Settings] is read once, by the thread that starts a node, before anything
 /// else exists; it is immutable and the node's parts are made from it. All settings are defined in one
 /// list ([io.helenus.engine.config.Setting]), with their defaults and limits. Names are Cassandra's
 /// where they mean the same.
 ///
-/// Nothing is ignored: an unknown name, a value outside its limits, a value twice or two settings that
-/// contradict each other end the start with an error that names the setting, the value, the limits and
-/// where it stood. All errors are reported, not only the first.
+/// Startup fails on an unknown name, a value out of range, a duplicate setting or two conflicting settings. The
+/// error names the setting, the value, the limits and the source. All errors are reported, not only the first.
 ///
 /// | kind | looks like |
 /// |---|---|

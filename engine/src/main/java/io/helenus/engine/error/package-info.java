@@ -1,6 +1,6 @@
-/// Errors that a client sees: each has the native protocol's code and the extra fields that drivers
-/// read. Thrown by every layer above storage, encoded by the transport. Besides, what every layer says of
-/// data that a later release wrote. Immutable.
+/// The errors that clients receive, each with its native protocol code and the extra fields that drivers read. They
+/// are thrown by every layer above storage and encoded by the transport. `NewerVersionException` reports data that
+/// a later release wrote. All are immutable.
 @NullMarked
 package io.helenus.engine.error;
 

@@ -1,60 +1,60 @@
-/// Indexes: where in a table the rows are that have a value. An index only says where to look: the rows found
-/// there are read and checked like those of a scan, so a posting that is out of date costs time and is never
-/// an answer.
+/// Secondary indexes, which map values to row positions. An index only yields candidates: the rows are read and
+/// filtered as in a scan, so a stale posting costs time but never produces a wrong result.
 ///
-/// Each memtable and each SSTable has its own part of every index, made of nothing but what it holds itself.
-/// So a write reads nothing, an index is never behind its table, and its parts come and go with what they belong
-/// to. A row whose value was written is in the part of whatever holds that value; what all parts say of one
-/// condition is put together before it is compared with other conditions.
+/// Each memtable and each SSTable has its own part of every index, built only from its own data. A write therefore
+/// needs no read, an index never lags behind its table, and a part has the lifetime of its memtable or SSTable. A
+/// row is indexed in the part that holds the indexed value, so the matches of all parts for one condition are
+/// united before they are intersected with those of other conditions.
 ///
-/// | class                | what it is                                                                    |
-/// |----------------------|-------------------------------------------------------------------------------|
-/// | `ColumnIndex`        | an index as CQL defines it: knows types, gives terms and searches             |
-/// | `IndexedTerms`       | the same as storage sees it: terms of entries, which are bytes                |
-/// | `Postings`           | a walk over the postings of one part                                          |
-/// | `Places`             | a walk over places in the order of the table's keys                           |
-/// | `SasiTerms`          | terms of SASI indexes: tokens, and what is within them                        |
-/// | `PostingSorter`      | puts the postings of an SSTable in order, on disk if they are many            |
-/// | `VectorIndex`        | what storage has to know of an index on vectors                               |
-/// | `GraphFile`          | graphs over the vectors of an SSTable, see [io.helenus.engine.index.vector]   |
+/// | class           | job                                                                            |
+/// |-----------------|--------------------------------------------------------------------------------|
+/// | `ColumnIndex`   | an index as CQL defines it; uses the column type to produce terms and searches |
+/// | `IndexedTerms`  | storage's view of an index: the terms of an entry, as bytes                    |
+/// | `Postings`      | an iterator over the postings of one part                                      |
+/// | `Places`        | an iterator over row positions, in the table's key order                       |
+/// | `SasiTerms`     | the terms of SASI indexes: tokens and their substrings                         |
+/// | `PostingSorter` | sorts the postings of an SSTable, on disk if there are many                    |
+/// | `VectorIndex`   | storage's view of a vector index                                               |
+/// | `GraphFile`     | graphs over the vectors of an SSTable, see [io.helenus.engine.index.vector]    |
 ///
-/// Storage keeps the parts, compaction and flushes have them made, the query layer asks; on whichever threads do that.
+/// [io.helenus.engine.storage.index] owns the parts, flushes and compactions build them, and the query layer
+/// searches them, each on its own threads.
 ///
 /// # Posting
 ///
-/// | field       | bytes | meaning                                                                          |
-/// |-------------|------:|----------------------------------------------------------------------------------|
-/// | term        |     n | the value as a component of a row key, so that bytes are in the type's order; of |
-/// |             |       | that at most 255 bytes: rows with longer values are told apart when they are read|
-/// | place       |     m | row key, or the key of a partition, `10` at its end, for what concerns all of it |
-/// | term length |     2 | n                                                                                |
+/// | field       | bytes | meaning                                                                     |
+/// |-------------|------:|-----------------------------------------------------------------------------|
+/// | term        |     n | the value as a row key component, so that byte order is the type's order;   |
+/// |             |       | truncated to 255 bytes, and longer values are compared when the row is read |
+/// | position    |     m | the row key; for a whole partition, the partition's key followed by `10`    |
+/// | term length |     2 | n                                                                           |
 ///
-/// A SASI index with the mode `CONTAINS` has more of a text than its tokens: for each place in one the byte `42` and the
-/// three bytes from there on, zeros behind the end.
+/// A SASI index in `CONTAINS` mode also indexes trigrams: for each offset in a token, the byte `42` and the three
+/// bytes from that offset, padded with zeros.
 ///
-/// Terms of one type are prefix-free, and so are places: postings are in order of term, then place.
+/// Terms of one type are prefix-free, and so are positions. Postings are sorted by term, then by position.
 ///
-/// An index on vectors has a code of each instead of a term, and behind the place: its postings are in order of place.
-/// The code is as [io.helenus.engine.index.vector] says, and the term length 0.
+/// A posting of a vector index has no term (the term length is 0). The position is followed by the quantized vector
+/// described in [io.helenus.engine.index.vector], so these postings are sorted by position.
 ///
 /// # Part of an SSTable
 ///
-/// A component `index-<id>`, itself a file of [io.helenus.sstable.file] with one row for each posting: ten bytes of
-/// zeros, which is a partition, then the posting. The value says nothing. The first row is a single byte `00`, so
-/// that no file is empty. Its schema header is the index's description in UTF-8: one with another description is
-/// made anew.
+/// The component `index-<id>` has the format of [io.helenus.sstable.file], with one row per posting. The row key is
+/// ten zero bytes, which form a partition, followed by the posting; the value is unused. The first row is the
+/// single byte `00`, so that the file is never empty. The schema header is the index's description in UTF-8; a part
+/// with a different description is rebuilt.
 ///
 /// # Graphs of an SSTable
 ///
-/// A component `graph-<id>` beside the part of an index on vectors that has many. It is made like that part, and has these
-/// rows instead of postings; a number has four bytes, big-endian. Each graph is over the vectors that follow those of the
-/// one before, in the order of the part, and has the first two numbers 0, 1, … and 0 for itself. Its schema header is what
-/// [GraphFile#description] makes; with another one, or without this file, searches look at all codes.
+/// The component `graph-<id>` accompanies a vector index part that has many vectors. It has the same format, with
+/// the rows below instead of postings; each number is four bytes, big-endian. The graphs are numbered from 0 and
+/// cover consecutive ranges of the part's vectors. The schema header is [GraphFile#description]. If the header
+/// differs or the file is missing, searches scan all quantized vectors.
 ///
-/// | row    | numbers                                                                             |
-/// |--------|-------------------------------------------------------------------------------------|
-/// | graph  | its number, 0, how many vectors it has, the vector that a search begins at          |
-/// | vector | the graph's number, its own in the graph plus 1, those that it has links to         |
+/// | row    | numbers                                                                |
+/// |--------|------------------------------------------------------------------------|
+/// | graph  | graph number, 0, vector count, entry point of searches                 |
+/// | vector | graph number, the vector's ordinal in the graph plus 1, its neighbours |
 @NullMarked
 package io.helenus.engine.index;
 

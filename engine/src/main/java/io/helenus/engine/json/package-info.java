@@ -1,5 +1,5 @@
-/// JSON, written and read as a tree: small answers and files for people and programs. No clock, no
-/// files, no threads of its own. (Rows as JSON are the query layer's, which knows their types.)
+/// Reads and writes JSON as a tree, for small responses and files. It uses no clock, files or threads. Rows as JSON
+/// depend on CQL types and are in [io.helenus.engine.query.json].
 @NullMarked
 package io.helenus.engine.json;
 

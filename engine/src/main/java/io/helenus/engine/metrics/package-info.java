@@ -1,20 +1,20 @@
-/// What requests cost: counters that cost them next to nothing, and what becomes of them when somebody asks.
+/// Request metrics: low-overhead counters and histograms, and their aggregation.
 ///
-/// [io.helenus.engine.query] counts, [io.helenus.engine.node] merges every few seconds, and the tables of
-/// `system_views` and [io.helenus.engine.admin] show.
+/// [io.helenus.engine.query] records them, the node merges them every few seconds, and the `system_views` tables
+/// and [io.helenus.engine.admin] expose them.
 ///
-/// | class            | is                                                                           |
-/// |------------------|------------------------------------------------------------------------------|
-/// | [TableMetrics]   | of a table: a set of [Counts] for each event loop, one for all other threads  |
-/// | [Counts]         | histograms that one event loop fills with plain instructions                 |
-/// | [Buckets]        | the log-scale buckets of all histograms, which are Cassandra's               |
-/// | [Recent]         | a merged histogram that forgets: a minute ago weighs a third, five are gone  |
-/// | [NodeMetrics]    | the tables together                                                          |
-/// | [SlowQueries]    | statements that took too long, for the log                                   |
-/// | [LineBudget]     | so many lines of a log a minute, for what happens often                      |
-/// | [TopPartitions]  | a sample of who is busy, taken only while somebody waits for it              |
+/// | class           | job                                                                                  |
+/// |-----------------|--------------------------------------------------------------------------------------|
+/// | [TableMetrics]  | per table: one set of [Counts] for each event loop, and one for all other threads    |
+/// | [Counts]        | histograms that one event loop updates without synchronization                       |
+/// | [Buckets]       | the log-scale buckets of all histograms, the same as Cassandra's                     |
+/// | [Recent]        | a decaying histogram: a sample weighs a third after a minute, and nothing after five |
+/// | [NodeMetrics]   | the metrics of all tables                                                            |
+/// | [SlowQueries]   | the slow query log                                                                   |
+/// | [LineBudget]    | limits a frequent log message to a number of lines per minute                        |
+/// | [TopPartitions] | samples the most active partitions, only while `toppartitions` runs                  |
 ///
-/// A request costs one look at the clock, at its end, and an increment for each histogram. Latencies are
+/// Recording a request costs one clock read at its end and one increment per histogram. Latencies are in
 /// microseconds.
 @NullMarked
 package io.helenus.engine.metrics;

@@ -1,9 +1,9 @@
-/// Statements bound to the schema, turned into plans and results. The transport hands in a
-/// [io.helenus.engine.query.Request] and a writer for the result body; nothing here knows of sockets.
+/// The query layer: binds statements to the schema, plans them and executes them. The transport passes in a
+/// [io.helenus.engine.query.Request] and a writer for the result body; this package does not use sockets.
 ///
-/// A request runs on the thread that brings it (an event loop, a reader thread, an embedding
-/// application's). If it needs I/O where that is not allowed it says so, having changed nothing, and
-/// the caller runs it again where I/O is allowed.
+/// A request runs on the calling thread: an event loop, a reader thread or a thread of an embedding application. If
+/// it needs I/O on a thread that must not block, it reports that without having changed anything, and the caller
+/// runs it again on a thread that may block.
 @NullMarked
 package io.helenus.engine.query;
 

@@ -1,31 +1,28 @@
-/// The schema of the database as immutable values: [io.helenus.engine.schema.Schema] holds
-/// keyspaces, a keyspace holds tables and user types, a table holds columns and options. A request
-/// takes the current schema once and works with that one to its end.
+/// The schema of the database as immutable values: [io.helenus.engine.schema.Schema] holds keyspaces, a keyspace
+/// holds tables and user types, a table holds columns and options. A request reads the current schema once and uses
+/// it until it completes.
 ///
-/// Here is the model, with what the hot path looks up laid out for it (columns by id, by kind), and
-/// what is done to it: a [io.helenus.engine.schema.SchemaTransformation] says in resolved terms (table
-/// ids, column ids, types) what becomes of which schema. Transformations are what the metadata log
-/// records; applying one needs nothing but the schema before it. Both have a format in bytes
-/// ([io.helenus.engine.schema.SchemaCodec]). The packages below are made of the model, and it knows
-/// none of them:
+/// This package has the model, laid out for lookups on the hot path (columns by id and by kind), and its changes. A
+/// [io.helenus.engine.schema.SchemaTransformation] describes a change in resolved terms: table ids, column ids and
+/// types. The metadata log records transformations, and applying one needs only the preceding schema.
+/// [io.helenus.engine.schema.SchemaCodec] serializes schemas and transformations. Table options are in `options`.
+/// The following subpackages depend on the model, which does not depend on them:
 ///
-/// | package    | what it does                                                                    |
-/// |------------|---------------------------------------------------------------------------------|
-/// | `ddl`      | checks a DDL statement and makes a transformation of it                         |
-/// | `describe` | writes a schema as the statements that make it                                  |
-/// | `system`   | defines the keyspaces that every node has, computes the rows of virtual tables  |
+/// | package    | job                                                                  |
+/// |------------|----------------------------------------------------------------------|
+/// | `ddl`      | validates a DDL statement and turns it into a transformation         |
+/// | `describe` | formats a schema as the CQL that creates it                          |
+/// | `system`   | defines the system keyspaces and computes the rows of virtual tables |
 ///
-/// Called by the query layer, storage and the metadata log, on any thread. It does no I/O, knows
-/// no clock, and does not know who calls it. Nothing here is mutable after construction except
-/// builders, which stay on one thread.
+/// Called by the query layer, storage and the metadata log, on any thread. It does no I/O, reads no clock and does
+/// not depend on its callers. Everything is immutable except builders, which are confined to one thread.
 ///
-/// A materialized view is a table, too: one that knows whose rows it has ([io.helenus.engine.schema.ViewSchema]).
+/// A materialized view is a table that refers to its base table ([io.helenus.engine.schema.ViewSchema]).
 ///
-/// A column has a number, unique in its table: stored rows name columns by it. Names are for people. So a
-/// transformation carries the numbers, and whoever replays it gets the same ones. After a column was dropped
-/// only one of its name gets its number again: it has what was written with later timestamps than the drop.
-/// What is older is gone ([io.helenus.sstable.model.DroppedCells]): reads pass over it in tables that have
-/// such a column, flushes and compactions leave it out.
+/// Each column has an id that is unique in its table, and stored rows refer to columns by id, not by name. A
+/// transformation includes the ids, so every replay assigns the same ones. The id of a dropped column is reused
+/// only by a new column of the same name, which exposes only cells with timestamps after the drop. Reads of such a
+/// table skip the older cells ([io.helenus.sstable.model.DroppedCells]), and flushes and compactions purge them.
 @NullMarked
 package io.helenus.engine.schema;
 

@@ -1,46 +1,43 @@
-/// One node's data: the write path from an encoded mutation to commit log and memtable, flush,
-/// tables as sets of files, and the read path over both.
+/// The storage engine of one node: the write path from an encoded mutation to the commit log and memtable, flushes,
+/// the SSTables of each table, and the read path over memtables and SSTables.
 ///
-/// The query layer and the coordinator call it, on event loops and reader threads; flushes and whatever
-/// else waits run on the executor that the wiring gives. Nothing here knows a CQL type.
+/// The query layer and the replica side of the cluster call it, on event loops and reader threads. Flushes and
+/// other blocking work run on an injected executor. Storage handles bytes only and does not depend on CQL types.
 ///
-/// A read finds files by key: those that do not overlap form a run ([io.helenus.engine.storage.read.FileRuns]),
-/// of which a key is in one file at most, and a scan has one open at a time.
+/// | class or package | job                                          |
+/// |------------------|----------------------------------------------|
+/// | `StorageEngine`  | entry point: opens tables and accepts writes |
+/// | `LogReplay`      | replays the commit log at startup            |
+/// | `TableStore`     | the memtables and SSTables of one table      |
+/// | `ReadView`       | reads a table's memtables and SSTables       |
+/// | `mutation`       | the encoding of a write                      |
+/// | `memtable`       | recent writes, in memory                     |
+/// | `flush`          | memtable memory accounting and flushing      |
+/// | `manifest`       | the durable list of a table's SSTables       |
+/// | `read`           | cursors over SSTables, and scan memory       |
+/// | `index`          | the index components of SSTables             |
+/// | `snapshot`       | snapshots and incremental backups            |
+/// | `files`          | the file system interface                    |
 ///
-/// # A directory
+/// # Data directory
 ///
-/// | path                                    | holds                                               |
-/// |-----------------------------------------|-----------------------------------------------------|
-/// | `commitlog/`                            | see the commit log                                  |
-/// | `data/<keyspace>/<table>-<id>/`         | one table; the id as 32 hexadecimal digits          |
-/// | `…/manifest`                            | which files it consists of                          |
-/// | `…/<generation>.sst`                    | one SSTable                                         |
-/// | `…/<generation>.sst.<kind>-<number>`    | made of it, such as a part of an index              |
-/// | `…/<generation>.sst.tmp`, `manifest.tmp`| being written; deleted at start                     |
-/// | `…/lost+found/`                         | files that the manifest does not know               |
-/// | `…/snapshots/<tag>/`                    | the files of a moment, see below                    |
-/// | `…/snapshots/.<tag>.tmp/`               | one being made or deleted; deleted at start         |
-/// | `…/backups/<generation>.sst`            | hard links to flushed files, where that is wanted   |
+/// | path                                     | content                                                            |
+/// |------------------------------------------|--------------------------------------------------------------------|
+/// | `commitlog/`                             | commit log segments                                                |
+/// | `data/<keyspace>/<table>-<id>/`          | one table; the id is 32 hexadecimal digits                         |
+/// | `…/manifest`                             | the list of the table's files                                      |
+/// | `…/<generation>.sst`                     | one SSTable                                                        |
+/// | `…/<generation>.sst.<kind>-<number>`     | a component derived from the SSTable, such as an index part        |
+/// | `…/<generation>.sst.tmp`, `manifest.tmp` | a file being written; deleted at startup                           |
+/// | `…/lost+found/`                          | files that are not in the manifest                                 |
+/// | `…/snapshots/<tag>/`                     | a snapshot; see [io.helenus.engine.storage.snapshot]               |
+/// | `…/snapshots/.<tag>.tmp/`                | a snapshot being created or deleted; deleted at startup            |
+/// | `…/backups/<generation>.sst`             | hard links to flushed SSTables, if incremental backups are enabled |
 ///
-/// Generations grow within a table, and no other table or node gives the same ones; those of the first
-/// release began at 1 in every table. A start deletes a `<generation>.sst` that the manifest does not name only
-/// if the last process had left it: what somebody has copied there goes to `lost+found`, and the log says how
-/// it is taken in.
-///
-/// # A snapshot
-///
-/// Made under another name, forced, and renamed: what has its tag for a name is whole. With its
-/// `manifest` it can be put in the place of a table's directory as it is; `helenus node import` takes in
-/// its SSTables.
-///
-/// | path               | holds                                                                    |
-/// |--------------------|--------------------------------------------------------------------------|
-/// | `<generation>.sst` | a hard link to the table's file, or its last name if the table is gone   |
-/// | `manifest`         | a manifest with one edit, which adds these files                         |
-/// | `schema.cql`       | UTF-8: the CQL that makes the table, its user-defined types before it    |
-/// | `manifest.json`    | UTF-8: as Cassandra has it: `files`, a list of the SSTables' names;      |
-/// |                    | `created_at`, and `expires_at` or null, as 2024-05-01T10:00:00.123Z;     |
-/// |                    | `ephemeral`, always false                                                |
+/// Generations increase within a table and are unique across tables and nodes, except that the first release
+/// numbered each table's SSTables from 1. At startup, a `<generation>.sst` that is not in the manifest is deleted
+/// only if the previous process left it behind. A file that was copied into the directory is moved to `lost+found`,
+/// and the log explains how to import it.
 @NullMarked
 package io.helenus.engine.storage;
 

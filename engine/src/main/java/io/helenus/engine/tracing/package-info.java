@@ -1,8 +1,9 @@
-/// What nodes did for one request, and when. Who works on a request that is traced says so to the [Trace] of its
-/// thread; where none is traced nobody asks for one, but on ways that lead to other nodes or wait for a disk.
+/// Request tracing: records what each node did for a request, and when. Code that works on a traced request adds
+/// events to its thread's [Trace]. An untraced request looks up the trace only on paths that contact another node
+/// or wait for the disk.
 ///
-/// A node that is asked by another answers with what it did before the answer itself ([TraceEvents]), so that only the
-/// node with the client writes the tables of `system_traces`, and its clock alone counts. Any thread.
+/// A replica sends its events ([TraceEvents]) ahead of its response, so only the coordinator writes the
+/// `system_traces` tables and only its clock is used. Called on any thread.
 @NullMarked
 package io.helenus.engine.tracing;
 

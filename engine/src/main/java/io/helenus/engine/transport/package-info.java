@@ -1,44 +1,43 @@
-/// The native protocol server, versions 3, 4 and 5: cuts bytes into messages, calls
-/// [io.helenus.engine.query.RequestHandler], frames its results. Knows no CQL beyond the first word
-/// of a statement, and no types.
+/// The native protocol server, versions 3, 4 and 5. It decodes messages, calls
+/// [io.helenus.engine.query.RequestHandler] and frames the results. It does not parse CQL beyond the first word of
+/// a statement, and does not depend on CQL types.
 ///
-/// The node's wiring makes a [io.helenus.engine.transport.NativeServer] and reports events through its
-/// [io.helenus.engine.transport.EventSink]. Everything about a connection happens on its own event
-/// loop. A request runs there to its end, on bytes decoded in place; if it needs I/O it runs again on
-/// the reader pool with bytes of its own ([io.helenus.engine.transport.Deferred]), and its answer is
-/// posted back. Loops wait for nothing.
+/// The node creates a [io.helenus.engine.transport.NativeServer] and publishes events through its
+/// [io.helenus.engine.transport.EventSink]. Each connection is confined to one event loop. A request runs to
+/// completion on that loop, on bytes decoded in place. If it needs I/O, it runs again on the reader pool with its
+/// own copy of the bytes ([io.helenus.engine.transport.Deferred]), and the response is posted back to the loop.
+/// Event loops never block.
 ///
 /// ## On the wire
 /// Messages are envelopes, big-endian:
 ///
-/// | at | bytes | field | meaning |
-/// |---:|---:|---|---|
-/// | 0 | 1 | version | 3, 4 or 5; with the high bit set in answers |
-/// | 1 | 1 | flags | 01 compressed, 02 tracing, 04 custom payload, 08 warnings, 10 beta |
-/// | 2 | 2 | stream | the client's number of the request; -1 for events |
-/// | 4 | 1 | opcode | |
-/// | 5 | 4 | length | of the body |
-/// | 9 | n | body | `[tracing id]` `[warnings]` `[custom payload]` message |
+/// | at | bytes | field   | meaning                                                            |
+/// |---:|------:|---------|--------------------------------------------------------------------|
+/// |  0 |     1 | version | 3, 4 or 5; with the high bit set in responses                      |
+/// |  1 |     1 | flags   | 01 compressed, 02 tracing, 04 custom payload, 08 warnings, 10 beta |
+/// |  2 |     2 | stream  | the client's request id; -1 for events                             |
+/// |  4 |     1 | opcode  |                                                                    |
+/// |  5 |     4 | length  | of the body                                                        |
+/// |  9 |     n | body    | `[tracing id]` `[warnings]` `[custom payload]` message             |
 ///
-/// With v3 and v4 bodies may be compressed ([io.helenus.engine.transport.BodyCompression]). With v5
-/// everything after STARTUP and its answer travels in segments ([io.helenus.engine.transport.Segments]) that are
-/// checksummed and, as a whole, compressed.
+/// With v3 and v4 bodies may be compressed ([io.helenus.engine.transport.BodyCompression]). With v5 everything
+/// after STARTUP and its response is sent in segments ([io.helenus.engine.transport.Segments]) that are checksummed
+/// and, as a whole, compressed.
 ///
-/// ## What goes wrong
-/// - The body of a message is malformed: a PROTOCOL error on its stream; the connection lives on.
-/// - A message is larger than the limit, as it is or unpacked: an INVALID error on its stream, as from
-///   Cassandra, and its bytes are skipped as they arrive; the connection lives on.
-/// - The bytes cannot be cut any more (a checksum, a negative length, an envelope beyond its segment,
-///   a version that nobody speaks): a PROTOCOL error, then the connection is closed.
-/// - The query layer throws anything but a CqlException: SERVER_ERROR, logged with its stack.
+/// ## Error handling
+/// - Malformed message body: a PROTOCOL error on its stream. The connection stays open.
+/// - Message above the size limit, compressed or decompressed: an INVALID error on its stream, as in Cassandra. Its
+///   bytes are skipped as they arrive, and the connection stays open.
+/// - Framing error (bad checksum, negative length, envelope that overruns its segment, unsupported version): a
+///   PROTOCOL error, then the connection is closed.
+/// - Any exception from the query layer other than a CqlException: SERVER_ERROR, logged with its stack trace.
 ///
-/// ## Limits
-/// All are in [io.helenus.engine.transport.TransportOptions]. A connection that is over one of them
-/// is not read from until it is below again; clients that sent THROW_ON_OVERLOAD get OVERLOADED
-/// instead. Memory follows the bytes that arrived, never a length that was claimed; but a request of more
-/// than 64 KiB is read on only when there is room for all of it
-/// ([io.helenus.engine.transport.RequestMemory]). What answers may have is shared out by
-/// [io.helenus.engine.transport.ResultMemory] while they are made.
+/// ## Limits and backpressure
+/// The limits are in [io.helenus.engine.transport.TransportOptions]. The server stops reading from a connection
+/// while it exceeds a limit; clients that sent THROW_ON_OVERLOAD get OVERLOADED instead. Memory is allocated for
+/// the bytes received, never for a declared length. However, a request larger than 64 KiB is read further only when
+/// the budget can hold all of it ([io.helenus.engine.transport.RequestMemory]).
+/// [io.helenus.engine.transport.ResultMemory] grants memory to responses as they are built.
 @NullMarked
 package io.helenus.engine.transport;
 

@@ -1,20 +1,20 @@
-/// User-defined functions: Java that clients give to a node, compiled and executed so that it can neither stop, read nor
-/// exhaust the node.
+/// User-defined functions (UDFs): Java code from clients, compiled and run in a sandbox so that it cannot stop the
+/// node, read its state or exhaust its resources.
 ///
-/// | step    | what does it                                                                                      |
-/// |---------|---------------------------------------------------------------------------------------------------|
-/// | source  | [io.helenus.engine.udf.FunctionSource] puts the body into a method with typed arguments            |
-/// | compile | [io.helenus.engine.udf.BodyCompiler]: the Eclipse compiler, which is there without a JDK, too      |
-/// | verify  | [io.helenus.engine.udf.ClassWeaver]: one class, one method, and only calls of `allowed.txt`        |
-/// | weave   | the same: loops, calls and whatever is made are counted by a [io.helenus.engine.udf.guard.Budget]  |
-/// | load    | [io.helenus.engine.udf.FunctionLoader], which finds no other classes                              |
-/// | call    | [io.helenus.engine.udf.CompiledFunction]                                                          |
+/// | step    | implementation                                                                              |
+/// |---------|---------------------------------------------------------------------------------------------|
+/// | source  | [io.helenus.engine.udf.FunctionSource] puts the body into a method with typed arguments     |
+/// | compile | [io.helenus.engine.udf.BodyCompiler]: the Eclipse compiler, which needs no JDK              |
+/// | verify  | [io.helenus.engine.udf.ClassWeaver]: one class, one method, and only calls of `allowed.txt` |
+/// | weave   | charges loops, calls and allocations to a [io.helenus.engine.udf.guard.Budget]              |
+/// | load    | [io.helenus.engine.udf.FunctionLoader], which finds no other classes                        |
+/// | call    | [io.helenus.engine.udf.CompiledFunction]                                                    |
 ///
-/// [io.helenus.engine.udf.FunctionRuntime] does it all, once for each function and not before it is needed: a node
-/// whose schema has no functions loads nothing of this. Compiling takes tens of milliseconds and functions may take
-/// a second, so neither happens on an event loop.
+/// [io.helenus.engine.udf.FunctionRuntime] runs these steps lazily, once per function, so a node without UDFs loads
+/// none of this package. Compilation takes tens of milliseconds and a call may take a second, so neither runs on an
+/// event loop.
 ///
-/// Called by the query layer and by whoever checks definitions, on threads that may wait.
+/// Called by the query layer and by DDL validation, on threads that may block.
 @NullMarked
 package io.helenus.engine.udf;
 

@@ -1,38 +1,38 @@
-/// When a node that is no longer heard of counts as down: phi-accrual failure detection.
+/// The phi accrual failure detector, which decides when a silent node is marked down (convicted).
 ///
-/// News of a node (a newer heartbeat, by whichever way it came) is an *arrival*. With arrivals at
-/// intervals of mean `m` that are distributed exponentially, a silence of `t` has the probability
-/// `e^(-t/m)`; phi is its negative decimal logarithm, `t / (m · ln 10)`. So phi says how surprising
-/// the silence is: at 1 one in ten silences lasts that long, at 8 one in a hundred million.
+/// An *arrival* is a newer heartbeat of a node, received directly or through another node. With arrivals at
+/// intervals of mean `m` that are distributed exponentially, a silence of `t` has the probability `e^(-t/m)`; phi
+/// is its negative decimal logarithm, `t / (m · ln 10)`. So phi says how surprising the silence is: at 1 one in ten
+/// silences lasts that long, at 8 one in a hundred million.
 ///
 /// | setting                | default | meaning                                                  |
 /// |------------------------|--------:|----------------------------------------------------------|
 /// | `convictThreshold`     |       8 | phi above which a node is down (`phi_convict_threshold`) |
-/// | `samplesMax`           |    1000 | intervals that the mean is taken of, the latest ones     |
-/// | `initialIntervalNanos` |     2 s | the mean before there is one                             |
-/// | `intervalNanosMax`     |     2 s | longer intervals don't count: they were outages          |
+/// | `samplesMax`           |    1000 | number of recent intervals in the mean                   |
+/// | `initialIntervalNanos` |     2 s | the mean before the first sample                         |
+/// | `intervalNanosMax`     |     2 s | longer intervals are ignored as outages                  |
 /// | `localPauseNanos`      |     5 s | see below                                                |
 ///
-/// With one arrival a second a silence of 18.4 s convicts. A smaller threshold convicts sooner and
-/// more often wrongly: the time is `threshold · ln 10 · mean`, so 5 gives 11.5 s and 12 gives 27.6
-/// s. Networks with pauses of their own (clouds) do well with 10 to 12.
+/// With one arrival a second a silence of 18.4 s convicts. A smaller threshold convicts sooner and more often
+/// wrongly: the time is `threshold · ln 10 · mean`, so 5 gives 11.5 s and 12 gives 27.6 s. Use 10 to 12 on networks
+/// that stall, such as in clouds.
 ///
-/// Thirty nodes with delays of 1 to 200 ms in a simulation (`GossipDetectionTest`): wrong convictions
-/// in half an hour, which are 435 hours of one node watching another, and the time from a crash until
-/// another node sees it, of ten crashes for all 29 others.
+/// `GossipDetectionTest` simulates thirty nodes with delays of 1 to 200 ms. The table shows the false convictions
+/// in half an hour (435 hours of one node monitoring another), and the time to detect a crash, over ten crashes and
+/// all 29 observers.
 ///
-/// | messages lost | wrong convictions | crash seen after, median | soonest to latest |
+/// | messages lost | false convictions | crash seen after, median | soonest to latest |
 /// |--------------:|------------------:|-------------------------:|------------------:|
 /// |           0 % |                 0 |                   22.0 s |  15.3 s to 26.7 s |
 /// |           1 % |                 0 |                   21.9 s |  17.2 s to 28.5 s |
 /// |          10 % |                 0 |                   23.2 s |  17.0 s to 28.9 s |
 ///
-/// So with up to 10 % of loss there is less than one wrong conviction in 145 hours of watching, at a
-/// confidence of 95 %. `-Pthorough` watches twenty times as long.
+/// So with up to 10 % of loss there is less than one false conviction in 145 hours of monitoring, at a confidence
+/// of 95 %. `-Pthorough` runs twenty times as long.
 ///
-/// When the time between two ticks shows that this process itself stood still for over
-/// `localPauseNanos`, silence says nothing of others: for that long nobody is convicted. All times
-/// are of a monotonic clock, so jumps of the wall clock don't matter.
+/// If the gap between two ticks shows that this process was paused for longer than `localPauseNanos`, no node is
+/// convicted for that period, because the silence was local. All times come from a monotonic clock, so wall clock
+/// jumps have no effect.
 ///
 /// Not thread-safe; the owner of the gossip state machine uses it.
 @NullMarked

@@ -1,56 +1,53 @@
-/// Gossip: how nodes learn of each other, and which of them can be reached.
+/// The gossip protocol: how nodes discover each other and track which nodes are reachable.
 ///
-/// Every node says things of itself ([io.helenus.gossip.exchange.StateKey]: host id, place,
-/// addresses, release, schema version, metadata epoch, load), each under the next number of one
-/// counter, its *version*; and once a second it says that it lives, under the next version, too
-/// (the *heartbeat*). A restarted node counts from the start again under a higher *generation*. So
-/// what another node knows of it is one pair of numbers, and what that one lacks is all that came
-/// after. Tokens and the states of nodes are not here: the metadata log has them.
+/// Each node publishes its own state ([io.helenus.gossip.exchange.StateKey]: host id, location, addresses, release,
+/// schema version, metadata epoch, load). Each update, including the *heartbeat* once a second, takes the next
+/// *version* from one counter. A restarted node resets the counter and uses a higher *generation*. The pair
+/// (generation, version) therefore identifies what a peer knows about a node, and the peer lacks exactly the later
+/// updates. Tokens and membership states are in the metadata log, not in gossip.
 ///
-/// **An exchange.** Every second a node sends a SYN to a random live node, with (address,
-/// generation, version) of all it knows. The other answers with an ACK: what it knows more of, and
-/// for what it knows less of a request. ACK2 has that. So one exchange evens out both, and news
-/// reach everybody in a number of seconds that grows with the logarithm of the number of nodes.
-/// Sometimes a second SYN goes to a node that is down, or to a seed.
+/// **An exchange.** Every second a node sends a SYN to a random live node, with a digest (address, generation,
+/// version) of every known node. The peer responds with an ACK, which has deltas where the peer is ahead and
+/// requests where it is behind. ACK2 carries the requested deltas. One exchange synchronizes both nodes, and an
+/// update reaches all nodes in time logarithmic in the cluster size. Occasionally a second SYN goes to a down node
+/// or a seed.
 ///
-/// Seconds in a simulation (`GossipConvergenceTest`, delays of up to 20 ms, three seeds):
+/// Convergence time in seconds, in a simulation (`GossipConvergenceTest`, delays of up to 20 ms, three seeds):
 ///
-/// | nodes | from nothing until all are up for all | one update until the last has it   | log2 |
-/// |------:|--------------------------------------:|------------------------------------|-----:|
-/// |    10 |                                     4 | 2.2 (slowest of five updates 2.9)  |  3.3 |
-/// |   100 |                                     5 | 4.6 (5.0)                          |  6.6 |
-/// |  1000 |                                     6 | 6.4 (6.9)                          | 10.0 |
+/// | nodes | cold start until all see all as up | one update reaching every node    | log2 |
+/// |------:|-----------------------------------:|-----------------------------------|-----:|
+/// |    10 |                                  4 | 2.2 (slowest of five updates 2.9) |  3.3 |
+/// |   100 |                                  5 | 4.6 (5.0)                         |  6.6 |
+/// |  1000 |                                  6 | 6.4 (6.9)                         | 10.0 |
 ///
-/// **What is taken for true.** A delta says after which version it begins. It is taken only if all
-/// before is known, so a late answer to an earlier life of this process leaves no gap. If a message
-/// is full, the newest entries of a node and its heartbeat are left out, never older ones. A
-/// generation that is over a year after this node's clock is refused. A node that finds others
-/// knowing more of it than it said itself raises its generation above theirs.
+/// **Applying updates.** A delta states the version after which it starts. It is applied only if all earlier
+/// versions are known, so a delayed response to an earlier incarnation of this process leaves no gap. When a
+/// message is full, a node's newest entries and its heartbeat are omitted, never older entries. A generation more
+/// than a year ahead of the local clock is rejected. If peers hold a newer state for a node than it has published,
+/// the node raises its generation above theirs.
 ///
-/// **Up and down.** News of a node are its signs of life. One that is not up is first sent an ECHO;
-/// its answer makes it up, so that a node which cannot be reached is not up because others talk of
-/// it. The failure detector takes it down, or its own SHUTDOWN, or that it restarted or was
-/// removed.
+/// **Up and down.** Updates from a node are evidence that it is alive. A down node is marked up only after it
+/// responds to an ECHO, so second-hand gossip cannot mark an unreachable node up. A node is marked down when the
+/// failure detector convicts it, when it sends SHUTDOWN, and when it restarts or is removed.
 ///
-/// **Removal.** A removed node is unknown at once, whatever others still say of it, until the time
-/// of quarantine is over and it has a new generation. The quarantine is for its host id: another node
-/// may use the address at once.
+/// **Removal.** A removed node is forgotten immediately, and gossip about it is ignored until its quarantine has
+/// expired and it has a new generation. The quarantine applies to the host id, so another node can reuse the
+/// address at once.
 ///
-/// **Starting.** Before it says anything, a node asks its seeds with SHADOW_SYN. A member answers
-/// with what it knows (the asking node's address first); a node that is starting itself says so, except that a
-/// restarting member does not respond to a new node until it has started.
-/// See [io.helenus.gossip.exchange.Discovery] on who may create a cluster.
+/// **Shadow round.** Before it publishes any state, a node sends SHADOW_SYN to its seeds. A member responds with
+/// the state that it knows, starting with the requester's address. A node that is still starting responds that it
+/// is not a member, except that a restarting member does not respond to a new node until it has started.
+/// [io.helenus.gossip.exchange.Discovery] defines which node may create a cluster.
 ///
-/// Whoever drives a [io.helenus.gossip.exchange.Gossiper] calls `onTick` once a second and
-/// `onMessage` for each message, from one thread (or one at a time), performs the effects in their
-/// order, and publishes `nodes()` to others. Time is passed in: monotonic nanoseconds for all that
-/// lasts, wall-clock microseconds only to judge generations and to warn of skewed clocks.
+/// The owner of a [io.helenus.gossip.exchange.Gossiper] calls `onTick` once a second and `onMessage` for each
+/// message, from one thread at a time. It performs the returned effects in order and publishes `nodes()` to other
+/// threads. Time is passed in: monotonic nanoseconds for durations, and wall-clock microseconds only to validate
+/// generations and to warn of clock skew.
 ///
 /// # Messages
 ///
-/// The frame around a message has length and checksum. Fixed numbers are big-endian; *n* is a
-/// number of 63 bits in groups of seven, the lowest first, `0x80` marking that more follow, no
-/// longer than needed; *text* is u16 length and UTF-8. A message is:
+/// The frame around a message has length and checksum. Fixed numbers are big-endian; *n* is an unsigned LEB128
+/// varint of at most 63 bits, in its shortest form; *text* is u16 length and UTF-8. A message is:
 ///
 /// | field   | bytes | meaning                                                                    |
 /// |---------|------:|----------------------------------------------------------------------------|

@@ -1,9 +1,8 @@
-/// Where nodes are: data centre and rack of each, and the address to reach it at.
+/// The snitch: the data centre and rack of each node, and the address at which to reach it.
 ///
-/// The place of a node is set on the node itself ([io.helenus.gossip.snitch.RackDcProperties] reads
-/// the file that Cassandra's operators know) and learned by others through gossip and the metadata
-/// log. The engine asks on any thread; what is learned comes in through a function, so nothing here
-/// is mutable.
+/// A node's location is configured on that node ([io.helenus.gossip.snitch.RackDcProperties] reads Cassandra's
+/// `cassandra-rackdc.properties` format) and reaches other nodes through gossip and the metadata log. The engine
+/// calls the snitch on any thread. Peer locations come from an injected function, so nothing here is mutable.
 @NullMarked
 package io.helenus.gossip.snitch;
 

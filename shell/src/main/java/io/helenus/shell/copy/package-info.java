@@ -1,9 +1,9 @@
-/// What the shell's COPY needs and does not have itself: whoever reads and writes CSV brings a
-/// [TableCopier], found as a service. `helenus-tools` has one.
+/// The service interface of the shell's COPY command. A [TableCopier], found as a service, reads and writes the
+/// CSV; `helenus-tools` provides one.
 ///
-/// The shell reads the command, the configuration files and the user's settings; the copier gets a
-/// [CopyRequest] with all options by name and a [CopyConsole] for everything that it says. It is called
-/// on the shell's thread, which Ctrl-C interrupts, and returns when nothing of it runs any more.
+/// The shell parses the command, the configuration files and the user's settings. The copier receives a
+/// [CopyRequest] with all options by name, and a [CopyConsole] for its output. It is called on the shell's thread,
+/// which Ctrl-C interrupts, and returns only after all its work has stopped.
 @NullMarked
 package io.helenus.shell.copy;
 

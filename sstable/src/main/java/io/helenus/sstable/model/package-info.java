@@ -1,6 +1,6 @@
-/// The stored data model: row keys, entries, cells, deletions, how two versions of the same thing
-/// are reconciled, and [io.helenus.sstable.model.RowCursor], the one shape in which everything
-/// ordered is read. Knows bytes, not CQL types: unsigned byte order is the order.
+/// The stored data model: row keys, entries, cells, deletions, how two versions of the same entry are reconciled,
+/// and [io.helenus.sstable.model.RowCursor], the interface of all ordered reads. The model handles bytes, not CQL
+/// types, and sorts in unsigned byte order.
 ///
 /// Used by the SSTable file, by memtables, compaction, streaming and the read path, on whichever
 /// thread runs them. Nothing here does I/O, and nothing is shared between threads.
@@ -34,15 +34,15 @@
 ///
 /// Row (key: a row position, or the static row):
 ///
-/// | field                | type            | present                                          |
-/// |----------------------|-----------------|--------------------------------------------------|
-/// | flags                | u8              | always; bit 7 is 0                               |
-/// | base timestamp       | i64             | always; the row's own if it has a liveness       |
-/// | ttl, expiry          | varint, u32     | flag `02`: the liveness expires                  |
-/// | deletion             | i64, u32        | flag `04`: timestamp and time of the row deletion|
-/// | clustering spelling  | varint n, n     | flag `08`: wire bytes that the key does not give |
-/// | cell count           | varint          | always                                           |
-/// | cells                |                 | ascending by column id                           |
+/// | field               | type        | present                                            |
+/// |---------------------|-------------|----------------------------------------------------|
+/// | flags               | u8          | always; bit 7 is 0                                 |
+/// | base timestamp      | i64         | always; the row's own if it has a liveness         |
+/// | ttl, expiry         | varint, u32 | flag `02`: the liveness expires                    |
+/// | deletion            | i64, u32    | flag `04`: timestamp and time of the row deletion  |
+/// | clustering spelling | varint n, n | flag `08`: wire bytes not recoverable from the key |
+/// | cell count          | varint      | always                                             |
+/// | cells               |             | ascending by column id                             |
 ///
 /// Flag `01` says that the row has a liveness (it was inserted, not only updated).
 ///
@@ -59,29 +59,29 @@
 ///
 /// Value of a counter (flag `08`, never with `02`), whose timestamp is the greatest of its shards:
 ///
-/// | field     | type | meaning                                                                   |
-/// |-----------|------|---------------------------------------------------------------------------|
-/// | total     | i64  | sum of the counts, as a bigint has it; with flag `01` instead the         |
-/// |           |      | timestamp of the deletion, which hides what was counted after it          |
-/// | shards    |      | of each node that has counted one, ascending by the node's id             |
+/// | field  | type | meaning                                                           |
+/// |--------|------|-------------------------------------------------------------------|
+/// | total  | i64  | sum of the counts, as a bigint has it; with flag `01` instead the |
+/// |        |      | timestamp of the deletion, which hides what was counted after it  |
+/// | shards |      | one per node that has updated the counter, ascending by host id   |
 ///
-/// | shard     | type     | meaning                                                               |
-/// |-----------|----------|-----------------------------------------------------------------------|
-/// | node      | 16 bytes | host id; zeros only on the way to a node: an addition of `count`      |
-/// | clock     | i64      | of two shards of a node the one with the greater clock is the later   |
-/// | timestamp | i64      | of the latest addition, never less than that of the shard before      |
-/// | count     | i64      | all that the node has added; wraps around                             |
+/// | shard     | type     | meaning                                                          |
+/// |-----------|----------|------------------------------------------------------------------|
+/// | node      | 16 bytes | host id; zeros only in transit, for an increment by `count`      |
+/// | clock     | i64      | of two shards of one node, the greater clock wins                |
+/// | timestamp | i64      | of the latest addition, never less than that of the shard before |
+/// | count     | i64      | all that the node has added; wraps around                        |
 ///
 /// Element (flags `80`) and column header (flags `C0`):
 ///
-/// | field         | type            | present                                                 |
-/// |---------------|-----------------|---------------------------------------------------------|
-/// | flags         | u8              | always                                                  |
-/// | suffix length | varint          | always: bytes of the key after its row's position       |
-/// | timestamp     | i64             | always                                                  |
-/// | deletion time | u32             | column header: every older element is deleted           |
-/// | cell          | as above        | element, without column id; its base is the timestamp   |
-/// | path spelling | varint n, n     | live element: wire bytes that the key does not give     |
+/// | field         | type        | present                                               |
+/// |---------------|-------------|-------------------------------------------------------|
+/// | flags         | u8          | always                                                |
+/// | suffix length | varint      | always: bytes of the key after its row's position     |
+/// | timestamp     | i64         | always                                                |
+/// | deletion time | u32         | column header: every older element is deleted         |
+/// | cell          | as above    | element, without column id; its base is the timestamp |
+/// | path spelling | varint n, n | live element: wire bytes not recoverable from the key |
 @NullMarked
 package io.helenus.sstable.model;
 

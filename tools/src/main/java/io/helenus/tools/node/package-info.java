@@ -1,9 +1,9 @@
-/// `helenus node`: asks a running node over its administration port (paths: see
-/// [io.helenus.engine.admin]) and prints what it says, as Cassandra's nodetool prints it, or as JSON
-/// with `--json`. One class per command, put together in [io.helenus.tools.node.NodeTool]; one thread.
+/// `helenus node`: calls a running node's admin port (see [io.helenus.engine.admin] for the routes) and prints the
+/// response in the format of Cassandra's nodetool, or as JSON with `--json`. Each command is one class, registered
+/// in [io.helenus.tools.node.NodeTool]. Single-threaded.
 ///
-/// Only commands that do what they say are here. Exit codes: 0 done, 1 the node cannot be reached,
-/// refused or failed, 2 the command line was wrong.
+/// Unsupported nodetool commands are omitted, not stubbed. Exit codes: 0 success; 1 the node is unreachable,
+/// rejected the request or failed; 2 invalid command line.
 @NullMarked
 package io.helenus.tools.node;
 

@@ -1,16 +1,16 @@
 /// Values of CQL types as JSON, in Apache Cassandra's spelling: what SELECT JSON and `to_json` write, and what INSERT
 /// JSON and `from_json` read. Called while statements are bound and executed; stateless.
 ///
-/// | types | written as | read, besides, from |
-/// |---|---|---|
-/// | numbers | numbers; not-a-number and infinities as `null` | texts |
-/// | `boolean` | `true`, `false` | texts |
-/// | `text`, `ascii` | texts | |
-/// | `blob` | `"0xcafe"` | |
-/// | `timestamp` | `"2024-05-01 10:00:00.000Z"` | whole numbers beyond 32 bits: milliseconds |
-/// | other simple types | texts | |
-/// | lists, sets, tuples, vectors | lists | texts that hold one |
-/// | maps, user types | objects; keys that are no texts as the text of their JSON | texts that hold one |
+/// | types                        | written as                                          | also read from              |
+/// |------------------------------|-----------------------------------------------------|-----------------------------|
+/// | numbers                      | numbers; NaN and infinities as `null`               | strings                     |
+/// | `boolean`                    | `true`, `false`                                     | strings                     |
+/// | `text`, `ascii`              | strings                                             |                             |
+/// | `blob`                       | `"0xcafe"`                                          |                             |
+/// | `timestamp`                  | `"2024-05-01 10:00:00.000Z"`                        | whole numbers beyond 32 bits: milliseconds |
+/// | other simple types           | strings                                             |                             |
+/// | lists, sets, tuples, vectors | lists                                               | strings that contain that JSON |
+/// | maps, user types             | objects; other keys than strings as their JSON text | strings that contain that JSON |
 @NullMarked
 package io.helenus.engine.query.json;
 

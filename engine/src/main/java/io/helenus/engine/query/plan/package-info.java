@@ -1,11 +1,11 @@
-/// Statements bound to a schema: which keys a WHERE clause means, what a modification writes, what a
-/// SELECT reads. Plans are immutable and shared by all requests that execute the statement; they are
-/// made again when the schema of their table changes.
+/// Query plans: statements bound to a schema. A plan defines which keys a WHERE clause selects, what a modification
+/// writes and what a SELECT reads. Plans are immutable and shared by all executions of a statement; they are
+/// rebuilt when their table's schema changes.
 ///
-/// The relations of a WHERE clause become restrictions, each of one or more columns, in one pool. The parts of a
-/// plan take from it what they answer: first partitions, by their keys, then positions within a partition.
-/// What is left is checked row by row, or the statement is refused. So each relation counts exactly once,
-/// and whatever else can answer some, takes those before the rest becomes filters.
+/// The relations of a WHERE clause become a pool of restrictions, each on one or more columns. Each part of the
+/// plan removes the restrictions that it can serve: first the partition key, then the clustering columns, then any
+/// other access path such as an index. The remaining restrictions become row filters, or the statement is rejected.
+/// Each relation is therefore applied exactly once.
 @NullMarked
 package io.helenus.engine.query.plan;
 

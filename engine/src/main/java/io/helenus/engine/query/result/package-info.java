@@ -1,5 +1,5 @@
-/// Bodies of the native protocol's RESULT messages, in the version of the request: metadata of columns,
-/// rows, and paging states. The transport only adds frames around them.
+/// Encodes the bodies of the native protocol's RESULT messages in the request's protocol version: column metadata,
+/// rows and paging states. The transport only adds the framing.
 @NullMarked
 package io.helenus.engine.query.result;
 

@@ -5,7 +5,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import java.util.List;
 
-/// A user-defined aggregate over rows: its state goes from one row to the next.
+/// A call of a user-defined aggregate, which carries its state from row to row.
 final class Accumulation extends Aggregate {
     private final UserAggregate function;
     private final List<Selector> arguments;

@@ -8,7 +8,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
 
-/// A function of many rows. Immutable; its state belongs to one execution.
+/// An aggregate function. Immutable; its state belongs to one execution.
 public abstract class Aggregate {
     /// What has been gathered so far of a group of rows.
     public interface State {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Binds the calls of functions that make one value of many rows.
+/// Binds calls of aggregate functions.
 public final class AggregateBinder {
     private static final Set<String> NAMES =
             Set.of("count", "countrows", "min", "max", "sum", "avg");

@@ -9,8 +9,9 @@ import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 
-/// `WRITETIME(x)`, `MAXWRITETIME(x)` and `TTL(x)` of a column or a part of one: microseconds or seconds, null if there
-/// is no cell or it does not expire. Of what has several cells the first and the last are lists.
+/// `WRITETIME(x)`, `MAXWRITETIME(x)` and `TTL(x)` of a column or element, in microseconds or seconds. The result is
+/// null if there is no cell or, for `TTL`, if it does not expire. For a multi-cell value, `WRITETIME` and `TTL`
+/// return lists.
 final class CellInfo extends Selector {
     private final CellInfoKind kind;
     private final Selector of;

@@ -2,8 +2,9 @@ package io.helenus.engine.query.selector;
 
 import java.util.Arrays;
 
-/// When the cells of a column's value were written and when they expire: those of a collection in its order, those of
-/// a user type field by field. A value that is one cell has one time for all its parts. Reused; one thread.
+/// The write timestamps and expiry times of a column's cells: in element order for a collection, and in field order
+/// for a user-defined type. All elements of a single-cell value share one time. Reusable and confined to one
+/// thread.
 public final class CellTimes {
     /// There is no such cell.
     public static final long NO_TIME = Long.MIN_VALUE;

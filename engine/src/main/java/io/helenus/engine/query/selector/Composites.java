@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// The parts of literals of collections, tuples, vectors and user types in a select list.
+/// The elements of collection, tuple, vector and user-defined type literals in a select list.
 final class Composites {
     private Composites() {}
 

@@ -11,7 +11,7 @@ import io.helenus.engine.types.SetType;
 import java.util.Collections;
 import java.util.List;
 
-/// Makes a collection, tuple, vector or user type of its parts.
+/// Builds a collection, tuple, vector or user-defined type value from its elements.
 record Composition(CqlType returnType, int parts) implements ScalarFunction {
     @Override
     public String name() {

@@ -8,8 +8,8 @@ import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The columns whose values a statement needs. Each has an index here; those that are stored in cells
-/// have a slot of the row reader besides. Filled while a statement is bound, then left alone.
+/// The columns that a statement fetches. Each has an index, and those stored in cells also have a slot in the row
+/// reader. Filled while the statement is bound, and read-only afterwards.
 public final class FetchedColumns {
     private final TableSchema table;
     private final HiddenCells hidden;

@@ -11,7 +11,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What SELECT JSON makes of a row: an object with a member for each item of the select list.
+/// The selector of SELECT JSON: builds an object with one member for each item of the select list.
 public final class JsonObject implements ScalarFunction {
     private final List<CqlType> types = new ArrayList<>();
     private final List<byte[]> names = new ArrayList<>();

@@ -17,7 +17,7 @@ import io.helenus.engine.types.UserType;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Binds the parts of values in a select list, and what is told of their cells.
+/// Binds field, element and slice selections in a select list, and their `WRITETIME` and `TTL`.
 final class PartBinder {
     private final TableSchema table;
     private final TermBinder terms;

@@ -14,7 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A part of what another item gives: a field of a user type, an element or a slice of a collection.
+/// Selects a user-defined type field, a collection element or a collection slice from another selector's value.
 abstract class PartOfValue extends Selector {
     final Selector of;
 

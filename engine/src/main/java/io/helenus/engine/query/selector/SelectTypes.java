@@ -13,8 +13,8 @@ import io.helenus.engine.types.UserType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What can be told of terms in a select list: what refers to a row, and what is computed, has a type of its own,
-/// whatever it is used for. Lists and sets that are written out are not frozen: columns with cells may be in them.
+/// Infers the types of terms in a select list. Column references and computed terms have their own type, regardless
+/// of context. List and set literals are not frozen, because they may contain multi-cell columns.
 final class SelectTypes extends TermTypes {
     private final SelectorBinder binder;
 

@@ -1,8 +1,8 @@
-/// Values of a statement: the terms of its text bound to types once, when it is prepared, and
-/// evaluated for each request into slices. What is constant is encoded when it is prepared.
+/// The terms of a statement. A term is bound to its type once, when the statement is prepared, and evaluated into a
+/// slice for each request. Constants are encoded at preparation.
 ///
-/// Terms are immutable and shared; an [io.helenus.engine.query.value.Evaluation] belongs to one
-/// request on one thread at a time.
+/// Terms are immutable and shared; an [io.helenus.engine.query.value.Evaluation] belongs to one request on one
+/// thread at a time.
 @NullMarked
 package io.helenus.engine.query.term;
 

@@ -3,7 +3,7 @@ package io.helenus.engine.query.value;
 import io.helenus.engine.error.CqlException;
 import java.math.BigDecimal;
 
-/// What decimals are bounded to when they are added.
+/// Bounds the precision of decimal addition.
 public final class Decimals {
     /// More cost seconds and megabytes.
     private static final int DIGITS_BETWEEN_MAX = 10_000;

@@ -7,8 +7,8 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What terms are evaluated with: the request's values, its time, and room for computed bytes. Reused
-/// from request to request by one thread.
+/// The context in which terms are evaluated: the request's bound values, its time, and a buffer for computed
+/// values. One thread reuses it across requests.
 public final class Evaluation {
     /// Of what is computed for one row or statement: a short text may ask for more than any heap has.
     public static final int COMPUTED_BYTES_MAX = 32 << 20;

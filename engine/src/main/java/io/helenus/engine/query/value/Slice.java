@@ -4,7 +4,7 @@ import io.helenus.engine.query.BoundValues;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A value: some bytes of an array, or null, or unset. Refilled by whoever evaluates; one thread.
+/// A value: a range of a byte array, null or unset. Overwritten by each evaluation; confined to one thread.
 public final class Slice {
     private static final byte[] NOTHING = new byte[0];
 

@@ -6,8 +6,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// Makes version 1 and version 4 UUIDs. Time UUIDs are unique and ascending within the node: their
-/// clock never stands still, and goes back only after it was found to be wrong. Thread safe; the generator given must be, too.
+/// Generates version 1 and version 4 UUIDs. Time UUIDs are unique and increasing within the node: their clock
+/// always advances, and moves back only after it was found to be wrong. Thread-safe, if the given random generator
+/// is.
 ///
 /// Source: RFC 9562, sections 5.1 and 5.4.
 public final class TimeUuids implements IssuedTimes {

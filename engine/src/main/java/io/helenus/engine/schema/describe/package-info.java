@@ -1,9 +1,9 @@
-/// Schemas as CQL text, the way back from what `ddl` reads: the answers to DESCRIBE
-/// ([io.helenus.engine.schema.describe.DescribeAnswer]), in Cassandra 5.0's words to the last space,
-/// and the `schema.cql` of a snapshot ([io.helenus.engine.schema.describe.SnapshotText]), which also
-/// gives a table its id and its columns their numbers again.
+/// Formats schemas as CQL, the inverse of `ddl`. [io.helenus.engine.schema.describe.DescribeAnswer] produces the
+/// results of DESCRIBE, identical to Cassandra 5.0's including whitespace.
+/// [io.helenus.engine.schema.describe.SnapshotText] produces the `schema.cql` of a snapshot, which also restores
+/// the table id and the column ids.
 ///
-/// Called by the query layer and by whoever takes snapshots, on any thread. Stateless.
+/// Called by the query layer and when a snapshot is taken, on any thread. Stateless.
 @NullMarked
 package io.helenus.engine.schema.describe;
 

@@ -39,8 +39,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What the options of a compaction strategy may be, in Cassandra's words. Each check takes its
-/// option out of the map; what is left in the end nobody knows.
+/// Validates the options of a compaction strategy, with Cassandra's error texts. Each check removes its option from
+/// the map, so the remaining options are unknown.
 final class CompactionOptionRules {
     private static final Pattern SCALING = Pattern.compile("N|L[0-9]+|T[0-9]+|[+-]?[0-9]+");
     private static final Pattern BYTES =

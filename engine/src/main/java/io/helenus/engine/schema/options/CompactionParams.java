@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Table option `compaction`: the strategy, and its options as text, all valid. What an option
-/// means if it is absent is said where it is read; the names are here.
+/// Table option `compaction`: the strategy and its validated options, as text. The option names are defined here,
+/// and their defaults where they are read.
 ///
 /// @param options without the class, in order of their names
 public record CompactionParams(Strategy strategy, SortedMap<String, String> options) {

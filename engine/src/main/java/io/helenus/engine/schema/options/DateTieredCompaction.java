@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Schemas of Apache Cassandra 2 and 3 name a strategy that Cassandra 4 replaced by windows of time. Their windows
-/// grew with age up to a largest one, which all have now.
+/// Maps the date-tiered strategy in Cassandra 2 and 3 schemas to time-window compaction, which replaced it in
+/// Cassandra 4. Date-tiered windows grew with age up to a maximum size; all windows now have that size.
 public final class DateTieredCompaction {
     private static final String NAME = "DateTieredCompactionStrategy";
     private static final String WINDOW_MAX = "max_window_size_seconds";

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The `name = value` pairs of a WITH clause, read by kind. Its errors are in Cassandra's words.
+/// The `name = value` pairs of a WITH clause, with typed accessors and Cassandra's error texts.
 public final class Properties {
     private sealed interface Value {}
 

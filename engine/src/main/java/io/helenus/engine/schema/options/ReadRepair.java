@@ -1,6 +1,6 @@
 package io.helenus.engine.schema.options;
 
-/// Table option `read_repair`: whether a read writes what it found missing before it answers.
+/// Table option `read_repair`: whether a read repairs stale replicas before it responds.
 public enum ReadRepair {
     BLOCKING,
     NONE

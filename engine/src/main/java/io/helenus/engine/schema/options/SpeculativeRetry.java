@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// When a coordinator asks one more replica: `speculative_retry` and `additional_write_policy`.
-/// Its `toString` is what the schema tables show.
+/// Table options `speculative_retry` and `additional_write_policy`: when the coordinator sends a request to an
+/// additional replica. `toString` returns the form shown in the schema tables.
 public sealed interface SpeculativeRetry {
     SpeculativeRetry DEFAULT = new Percentile(99);
 

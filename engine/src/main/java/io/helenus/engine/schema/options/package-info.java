@@ -1,5 +1,5 @@
-/// The options of a table that have structure of their own: compaction, compression, caching, read repair and
-/// speculative retry, parsed and validated with Cassandra's rules and error texts. Immutable values, used by any
+/// The structured table options: compaction, compression, caching, read repair and speculative retry. They are
+/// parsed and validated with Cassandra's rules and error texts. The values are immutable and may be used by any
 /// thread.
 @NullMarked
 package io.helenus.engine.schema.options;

@@ -1,4 +1,4 @@
-/// The keyspaces that every node has from its first moment, and what their tables show.
+/// The system keyspaces, which exist on every node from its first startup, and the rows of their tables.
 ///
 /// | keyspaces                                            | definition in      | rows                 |
 /// |------------------------------------------------------|--------------------|----------------------|
@@ -7,11 +7,11 @@
 /// | `system_views`                                       | each table's class | computed             |
 /// | `system_auth`, `system_distributed`, `system_traces` | `ReplicatedTables` | stored like a user's |
 ///
-/// A computed table is a [io.helenus.engine.schema.system.VirtualTable]: it is asked for all its rows
-/// whenever it is read. The schema's own tables are computed from the schema here; others get what they
-/// show from the node, through suppliers. [io.helenus.engine.schema.system.SystemSchema] puts the
-/// definitions together, and [io.helenus.engine.schema.system.StoredSchema] leaves those that are code
-/// out of the schemas that are stored and sent.
+/// A computed table is a [io.helenus.engine.schema.system.VirtualTable], which produces all its rows on every read.
+/// The schema tables are computed here from the schema; the others get their data from the node through suppliers.
+/// [io.helenus.engine.schema.system.SystemSchema] assembles the definitions.
+/// [io.helenus.engine.schema.system.StoredSchema] omits the built-in definitions from schemas that are stored or
+/// sent to other nodes.
 ///
 /// Called by the node and the query layer, on any thread.
 @NullMarked

@@ -1,4 +1,4 @@
-/// What storage needs of a file system, as an interface, and the real one.
+/// The file system interface that storage uses, and its implementation on real files.
 @NullMarked
 package io.helenus.engine.storage.files;
 

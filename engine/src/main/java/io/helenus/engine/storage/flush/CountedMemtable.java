@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 
-/// A memtable of a table, how many Views hold it, and its share of the node's memory.
+/// A memtable with its reference count (the `View`s that hold it) and its share of the node's memtable budget.
 public final class CountedMemtable {
     private final Memtable memtable;
     private final MemtableMemory memory;

@@ -11,9 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Decides which tables of a node are flushed, and when; and knows whether flushing fails, so that waiting
-/// for memory may take for ever. How a table is flushed is [TableFlusher]'s business. Any thread that may
-/// lock; an event loop only asks whether it is stuck.
+/// Decides which tables to flush, and when; [TableFlusher] performs the flush. Also tracks whether flushes are
+/// failing, in which case a wait for memtable memory might never end. Called on any thread that may take a lock;
+/// event loops only check whether flushing is stuck.
 public final class FlushScheduler {
     private static final long NANOS_PER_MILLI = 1_000_000;
 

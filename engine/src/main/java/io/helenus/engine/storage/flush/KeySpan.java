@@ -2,7 +2,7 @@ package io.helenus.engine.storage.flush;
 
 import io.helenus.engine.storage.SSTable;
 
-/// Keys from the first to the last, which is included.
+/// An inclusive range of keys.
 @SuppressWarnings("ArrayRecordComponent")
 public // only looked into
 record KeySpan(byte[] first, byte[] last) {

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// The memtables' share of a node's memory. Asks for flushes when half of it is used by memtables that
-/// are not being flushed, and says no more writes, please, when all of it is used. Any thread.
+/// The node's memtable budget. Requests flushes when memtables that are not being flushed use half of it, and
+/// applies backpressure to writes when all of it is used. Thread-safe.
 public final class MemtableMemory {
     private final long bytesMax;
     private final StorageEngine engine;

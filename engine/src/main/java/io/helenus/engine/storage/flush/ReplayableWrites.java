@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// Of one table, the writes that are in files and come back in a replay nevertheless: they were on their
-/// way when their memtable was switched, so they are in the log behind the position that its flush
-/// released. As long as a later flush has not released them, too, what deletes them must not be purged.
+/// Tracks the flushed writes of one table that a commit log replay would apply again. They were in flight when
+/// their memtable was switched, so they lie after the replay position that its flush recorded. Tombstones that
+/// shadow them must not be purged until a later flush moves the replay position past them.
 ///
 /// Flushes change it, one at a time; any thread reads.
 public final class ReplayableWrites {

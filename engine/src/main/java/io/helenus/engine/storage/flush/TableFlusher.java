@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Switches a table's memtables, and turns those that are switched away into SSTables, in order.
+/// Switches a table's memtable and flushes the switched-out memtables to SSTables, in order.
 ///
 /// A switch puts a new memtable into the View and closes the old one's write group; any thread does
 /// that, without I/O. The log position is taken *before* the new memtable can be written to, so every

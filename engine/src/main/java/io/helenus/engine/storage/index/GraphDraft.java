@@ -15,9 +15,8 @@ import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the graphs over the vectors of an SSTable: as many as it takes for each to fit the memory that there is for
-/// that. Done in steps, which may run on different threads, one after the other. Closed before its end, it leaves
-/// nothing behind.
+/// Builds the vector search graphs of an SSTable, split so that each graph fits the memory budget. Runs in
+/// sequential steps, possibly on different threads. Closing it early deletes its partial output.
 final class GraphDraft implements AutoCloseable {
     /// Some tenths of a second on a slow machine.
     private static final int VECTORS_PER_STEP = 200;

@@ -15,8 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the parts of indexes that an SSTable lacks, out of what is in it. Done in steps, which may run on different
-/// threads, one after the other. Who builds keeps the SSTable open. Closed before its end, it leaves nothing behind.
+/// Builds the missing index parts of an SSTable from its data. Runs in sequential steps, possibly on different
+/// threads. The caller keeps the SSTable open. Closing the build early deletes its partial output.
 public final class IndexBuild implements AutoCloseable {
     /// Files for sorting beside one SSTable, for each index.
     private static final int RUNS_MAX = 1 << 16;

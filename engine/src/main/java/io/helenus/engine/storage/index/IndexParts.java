@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The parts of indexes beside a table's SSTables: opens, adds and removes them. Any thread that may do I/O.
+/// Opens, adds and removes the index parts of a table's SSTables. Called on any thread that may do I/O.
 public final class IndexParts {
     private final TableStore table;
 

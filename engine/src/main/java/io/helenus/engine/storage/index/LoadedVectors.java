@@ -15,8 +15,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The vectors of an SSTable, as far as they fit the memory for that; the others are read from disk by each search.
-/// Loaded by the first search. Any thread.
+/// Caches the vectors of an SSTable up to the memory budget; each search reads the rest from disk. The first search
+/// loads the cache. Thread-safe.
 public final class LoadedVectors {
     /// The first posting is not before it, but for the row that says nothing.
     static final byte[] FIRST = {0, 0};

@@ -35,9 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Finds the rows of a table whose vectors are nearest to another one. Every part of the table names some that seem
-/// near; their rows are read, which tells what has changed since, and how near they are. If too few are left, the
-/// parts name more. One thread, which may wait for the disk.
+/// Runs an approximate nearest neighbour search over a table. Each index part supplies candidates. Their rows are
+/// read to discard stale entries and compute the exact similarity. If too few remain, the parts supply more.
+/// Confined to one thread, which may block on I/O.
 public final class NearestRows {
     /// How many rows are read for each that is wanted: codes mistake the order of those that are about as near.
     private static final int LOOKS_PER_ROW = 2;

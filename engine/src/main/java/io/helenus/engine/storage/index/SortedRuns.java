@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Files for postings that are being sorted, beside the SSTable that they are of. What a process leaves of them is
-/// deleted at the next start.
+/// Temporary files for the external sort of an SSTable's postings, stored next to the SSTable. Leftover files are
+/// deleted at the next startup.
 final class SortedRuns implements PostingSorter.Runs {
     private static final String KIND = "sort";
 

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Sees to it that every file of a table has its parts of the table's indexes. New files get theirs before they
-/// come into the table. What was there before an index gets one afterwards, in steps on the storage's executor, also
-/// after a restart: what is missing is all that there is to know. Any thread.
+/// Ensures that every SSTable of a table has a part for each of its indexes. New SSTables get their parts before
+/// they are added to the table. SSTables that predate an index are indexed in steps on the storage executor. The
+/// build resumes after a restart, because the missing parts are its only state. Thread-safe.
 public final class TableIndexes {
     private static final int ITEMS_PER_STEP = 16_384;
 

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The graphs over the vectors of a table's SSTables. A search does without one, and takes longer: so they are made
-/// when everything else is done, and one that is of no use is forgotten. Any thread that may do I/O.
+/// Manages the vector search graphs of a table's SSTables. A search works without a graph, only more slowly, so
+/// graphs are built last and an unusable one is discarded. Called on any thread that may do I/O.
 final class VectorGraphs {
     /// As many vectors are looked at one by one as soon as a graph leads to the nearest.
     private static final int VECTORS_MIN = 20_000;

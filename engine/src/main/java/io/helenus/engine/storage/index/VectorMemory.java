@@ -2,8 +2,8 @@ package io.helenus.engine.storage.index;
 
 import io.helenus.sstable.cache.BlockCache;
 
-/// What vectors take of the node's memory, for searches and while graphs are made: it is taken from the block cache,
-/// and given back to it. Any thread.
+/// The memory budget for vector searches and graph builds, borrowed from the block cache and returned to it.
+/// Thread-safe.
 public final class VectorMemory {
     private final BlockCache cache;
     private final long cacheBytes;

@@ -1,5 +1,14 @@
-/// The index components of SSTables: building, opening and removing them, and vector graphs with their memory.
-/// Internal to [io.helenus.engine.storage]; builds run on threads that may do I/O.
+/// Builds, opens and removes the index components of SSTables, and runs vector searches. The formats are in
+/// [io.helenus.engine.index]. Internal to [io.helenus.engine.storage]; builds run on threads that may do I/O.
+///
+/// | class                           | job                                                           |
+/// |---------------------------------|---------------------------------------------------------------|
+/// | `TableIndexes`                  | ensures that every SSTable has a part for each index          |
+/// | `IndexParts`                    | opens, adds and removes index parts                           |
+/// | `IndexBuild`, `SortedRuns`      | build the missing parts of one SSTable, with an external sort |
+/// | `VectorGraphs`, `GraphDraft`    | manage and build the graphs for vector search                 |
+/// | `LoadedVectors`, `VectorMemory` | cache vectors within a memory budget                          |
+/// | `NearestRows`                   | approximate nearest neighbour (ANN) search                    |
 @NullMarked
 package io.helenus.engine.storage.index;
 

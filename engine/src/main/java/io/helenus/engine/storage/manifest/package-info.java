@@ -1,52 +1,52 @@
-/// Which files a table consists of: an append-only log of checksummed edits, one file per table. Read
-/// when the table is opened; appended to, and forced, by the threads that flush, compact and truncate.
+/// The manifest lists the SSTables of a table. It is an append-only log of checksummed edits, one file per table.
+/// It is read when the table is opened. The threads that flush, compact and truncate append to it and fsync it.
 ///
 /// Integers are big-endian; `varint` is LEB128, unsigned.
 ///
-/// | part   | field       | type         | meaning                                                  |
-/// |--------|-------------|--------------|----------------------------------------------------------|
-/// | header | magic       | 4 bytes      | `HMAN`                                                   |
-/// | header | version     | u32          | 2; 1 is the same without components; a higher one is     |
-/// |        |             |              | refused                                                  |
-/// | header | table id    | 16 bytes     | catches a copied file                                    |
-/// | header | crc         | u32          | CRC32C of the fields before                              |
-/// | edit   | length      | u32          | of the items                                             |
-/// | edit   | number      | u32          | 1, 2, 3, …                                               |
-/// | edit   | head crc    | u32          | CRC32C of table id, length and number                    |
-/// | edit   | items       | length bytes | at least one; they take effect together                  |
-/// | edit   | crc         | u32          | CRC32C of head crc and items                             |
+/// | part   | field    | type         | meaning                                              |
+/// |--------|----------|--------------|------------------------------------------------------|
+/// | header | magic    | 4 bytes      | `HMAN`                                               |
+/// | header | version  | u32          | 2; 1 is the same without components; a higher one is |
+/// |        |          |              | refused                                              |
+/// | header | table id | 16 bytes     | detects a file copied from another table             |
+/// | header | crc      | u32          | CRC32C of the fields before                          |
+/// | edit   | length   | u32          | of the items                                         |
+/// | edit   | number   | u32          | 1, 2, 3, …                                           |
+/// | edit   | head crc | u32          | CRC32C of table id, length and number                |
+/// | edit   | items    | length bytes | at least one; they take effect together              |
+/// | edit   | crc      | u32          | CRC32C of head crc and items                         |
 ///
-/// | item              | code | fields                                                          |
-/// |-------------------|-----:|-----------------------------------------------------------------|
-/// | file added        |    1 | generation, bytes: varint; CRC32C of the file: u32; level:      |
-/// |                   |      | varint; repaired at: i64; least and greatest timestamp: i64;    |
-/// |                   |      | first and last key: varint n, n. Again for a known generation:  |
-/// |                   |      | its level or repaired-at has changed                            |
-/// | file removed      |    2 | generation: varint. May be deleted, when no reader has it       |
-/// | replay position   |    3 | i64: what the commit log has up to here is in the files         |
-/// | truncated         |    4 | time in microseconds, log position: i64                         |
-/// | next generation   |    5 | varint: lower ones have been used                               |
-/// | file discarded    |    6 | generation: varint. Damaged, and the operator gave it up; or    |
-/// |                   |      | removed or announced before, and gone now. What has its name at |
-/// |                   |      | a start is moved to `lost+found`                                |
-/// | file announced    |    7 | generation: varint. May appear under its name before it is      |
-/// |                   |      | added; without being added it is nothing, and deleted at start  |
-/// | components        |    8 | generation, count: varint; of each component kind: varint n, n; |
-/// |                   |      | id, bytes: varint; CRC32C of the file: u32. Follows the file    |
-/// |                   |      | that has some                                                   |
-/// | truncations to    |    9 | count: varint; table ids: 16 bytes each. Truncated, too, as     |
-/// | follow            |      | their rows follow from this one's; none once that is done       |
+/// | item            | code | fields                                                               |
+/// |-----------------|-----:|----------------------------------------------------------------------|
+/// | file added      |    1 | generation, bytes: varint; CRC32C of the file: u32; level:           |
+/// |                 |      | varint; repaired at: i64; least and greatest timestamp: i64;         |
+/// |                 |      | first and last key: varint n, n. Again for a known generation:       |
+/// |                 |      | its level or repaired-at has changed                                 |
+/// | file removed    |    2 | generation: varint. Deleted once no reader uses it                   |
+/// | replay position |    3 | i64: the commit log is flushed up to this position                   |
+/// | truncated       |    4 | time in microseconds, log position: i64                              |
+/// | next generation |    5 | varint: lower ones have been used                                    |
+/// | file discarded  |    6 | generation: varint. Corrupt and discarded by the operator; or        |
+/// |                 |      | removed or announced before, and gone now. A file with its name at   |
+/// |                 |      | startup is moved to `lost+found`                                     |
+/// | file announced  |    7 | generation: varint. May appear under its name before it is           |
+/// |                 |      | added; if it is never added, it is deleted at startup                |
+/// | components      |    8 | generation, count: varint; of each component kind: varint n, n;      |
+/// |                 |      | id, bytes: varint; CRC32C of the file: u32. Follows the file         |
+/// |                 |      | that they belong to                                                  |
+/// | truncations to  |    9 | count: varint; table ids: 16 bytes each. Tables (views) that must be |
+/// | follow          |      | truncated with this one; empty once that is done                     |
 ///
-/// A component is a file beside an SSTable that was made of it, `<generation>.sst.<kind>-<id>`: a part of an
-/// index. One that the manifest does not name is deleted at a start.
+/// A component is a file derived from an SSTable and stored next to it, `<generation>.sst.<kind>-<id>`, such as an
+/// index part. A component that is not in the manifest is deleted at startup.
 ///
-/// A new manifest is the header and one edit that says everything. It replaces a long one, or one
-/// with a torn end, or before its first change one of version 1, under a temporary name that is forced and renamed.
+/// A new manifest consists of the header and one edit with the full state. It is written under a temporary name,
+/// fsynced and renamed. The manifest is rewritten when it has grown long, when its last edit is torn, and before
+/// the first change to a version 1 file.
 ///
-/// **The end of the file.** A crash can leave the last edit incomplete: the file ends within it, or one
-/// of the 512-byte sectors that it touches was never written and the edit's part in it is zeros. Such
-/// an edit was never acknowledged and is ignored. Every other contradiction is damage, and the table
-/// does not start.
+/// **Torn writes.** A crash can leave the last edit incomplete: either the file ends inside it, or one of its
+/// 512-byte sectors was never written and reads as zeros. Such an edit was never acknowledged and is ignored. Any
+/// other inconsistency is corruption, and the table is not opened.
 @NullMarked
 package io.helenus.engine.storage.manifest;
 

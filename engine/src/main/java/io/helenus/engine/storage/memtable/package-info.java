@@ -2,15 +2,14 @@
 /// bytes that the commit log holds; reads are [io.helenus.sstable.model.RowCursor]s or look-ups of
 /// single rows.
 ///
-/// Event loops write and read here, so nothing blocks, parks or does I/O, and the usual write and read
-/// allocate nothing but what stays. [io.helenus.engine.storage.memtable.Memtable] explains how threads
-/// meet. Knows mutations and the stored data model, nothing of tables, files or logs.
+/// Event loops read and write memtables, so nothing here blocks, parks or does I/O, and a typical read or write
+/// allocates no garbage. [io.helenus.engine.storage.memtable.Memtable] describes the concurrency control. The
+/// package depends on mutations and the stored data model, but not on tables, files or the commit log.
 ///
 /// # Why records and not objects
 ///
-/// Two candidates were measured with 2 million rows in a heap of 4 GiB: one Java object per row, and
-/// records in large arrays that a pool takes back, with 32-bit numbers for references
-/// ([io.helenus.engine.storage.memtable.StripeMemory]).
+/// Two candidates were measured with 2 million rows in a heap of 4 GiB: one Java object per row, and records in
+/// large pooled arrays, with 32-bit numbers for references ([io.helenus.engine.storage.memtable.StripeMemory]).
 ///
 /// |                        | object per row       | records in pooled arrays |
 /// |------------------------|----------------------|--------------------------|
@@ -20,9 +19,8 @@
 /// | resident memory        | 1.3 to 2.5 GB        | 0.6 GB                   |
 /// | longest pause          | 1.1 s                | 30 ms                    |
 ///
-/// Objects are no slower to make. They cost later: the collector has to trace and copy all of them
-/// until a flush lets them go at once. So records it is; only range deletions, of which there are few,
-/// are objects.
+/// Objects are as fast to create, but the garbage collector has to trace and copy all of them until a flush
+/// releases them. Memtables therefore use records. Only range deletions, which are rare, are objects.
 @NullMarked
 package io.helenus.engine.storage.memtable;
 

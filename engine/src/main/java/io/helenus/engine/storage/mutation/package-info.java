@@ -1,9 +1,9 @@
-/// The one encoding of a resolved write: what the query layer produces, what travels to replicas, what
-/// the commit log holds, what a hint keeps and what a memtable applies are these same bytes.
+/// The encoding of a resolved write. The query layer produces these bytes, and the same bytes are sent to replicas,
+/// appended to the commit log, stored in hints and applied to memtables.
 ///
-/// A mutation is of one table and one partition; which table, the envelope says (a record's part, a
-/// message). [io.helenus.engine.storage.mutation.MutationWriter] makes it without allocating,
-/// [io.helenus.engine.storage.mutation.MutationReader] reads it in place. Both belong to one thread.
+/// A mutation covers one partition of one table. The enclosing commit log record or message identifies the table.
+/// [io.helenus.engine.storage.mutation.MutationWriter] encodes a mutation without allocating, and
+/// [io.helenus.engine.storage.mutation.MutationReader] reads it in place. Each is confined to one thread.
 ///
 /// Integers are big-endian; `varint` is LEB128, unsigned.
 ///
@@ -16,8 +16,8 @@
 /// | partition key | n           | its own wire bytes                                               |
 /// | operations    | …           | to the end                                                       |
 ///
-/// Token, length and partition key are therefore exactly what all row keys of the partition begin
-/// with, and are copied, not built, when the memtable meets a new partition.
+/// Token, length and partition key are exactly the common prefix of the partition's row keys, so a memtable copies
+/// them when it adds a new partition.
 ///
 /// | operation      | field         | type        | meaning                                        |
 /// |----------------|---------------|-------------|------------------------------------------------|
@@ -30,11 +30,11 @@
 /// |                | timestamp     | i64         |                                                |
 /// |                | deletion time | u32         |                                                |
 ///
-/// A mutation that begins with `82` adds to counters: it has cells with the shard of no node. A node that has
-/// the counters makes shards of its own of them and writes those, as version 2; storage refuses `82`.
+/// A mutation whose first byte is `82` contains counter increments, whose shards do not belong to a node yet. A
+/// replica of the counters converts them into its own shards and writes those as version 2. Storage rejects `82`.
 ///
-/// The order of operations has no meaning: what a mutation does is the union of them, reconciled.
-/// Ascending positions are the fastest to apply.
+/// The order of operations does not matter: the effect of a mutation is their reconciled union. Ascending positions
+/// are the fastest to apply.
 @NullMarked
 package io.helenus.engine.storage.mutation;
 

@@ -3,8 +3,8 @@ package io.helenus.engine.storage.read;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.PurgeRules;
 
-/// Lets the cells of dropped columns go, and nothing else; and notes whether some stay, as they are newer
-/// than the drop: the file that has them says then which columns those are. One thread at a time.
+/// Purges the cells of dropped columns, and nothing else. Records whether any cells survive because they are newer
+/// than the drop, so that the output SSTable can list those columns. Used by one thread at a time.
 public final class DroppedContent implements PurgeRules {
     private DroppedCells cells;
     private boolean hasRest;

@@ -9,10 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
 
-/// SSTables in as few runs as possible; files of a run do not overlap and stand in the order of their keys.
-/// So a key is in one file of each run at most, and a binary search finds it, however many files a table
-/// has. The levels of leveled compaction are such runs, and so are the shards of the unified strategy, or
-/// what a bulk load has written: it goes by the files' keys alone. Immutable.
+/// Groups SSTables into as few sorted runs as possible. The files of a run do not overlap and are in key order, so
+/// a binary search finds the only file of a run that can hold a key. The grouping depends only on key ranges, so it
+/// covers the levels of leveled compaction, the shards of unified compaction and bulk-loaded files alike.
+/// Immutable.
 public final class FileRuns {
     /// One of them, and where it stood among those that were given.
     private record Placed(SSTable file, int place) {

@@ -9,8 +9,8 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
 
-/// What a forward walk over a range shows at some places only: their rows, and before the first of a partition its
-/// static row, if wanted. Closes the places.
+/// Restricts a forward cursor over a range to given positions. Returns their rows and, optionally, each partition's
+/// static row before its first row. Closes the position iterator.
 public final class NarrowedCursor implements RowCursor {
     private final ReadView view;
     private final Places places;

@@ -7,9 +7,9 @@ import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.RowCursor;
 import org.jspecify.annotations.Nullable;
 
-/// A walk over files that do not overlap, one after the other: each is opened when the walk comes to it, so
-/// a scan of a table with thousands of files holds as many blocks as that has runs. No deletion reaches from
-/// one file into the next. One thread. Does not pin the files.
+/// A cursor over a sorted run of SSTables. It opens each file when it reaches it, so a scan holds one block per run
+/// even if the table has thousands of files. No range deletion spans two files. Confined to one thread. Does not
+/// pin the files.
 public final class RunCursor implements RowCursor {
     private static final byte[] NOTHING = {};
 

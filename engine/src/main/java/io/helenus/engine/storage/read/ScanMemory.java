@@ -3,10 +3,9 @@ package io.helenus.engine.storage.read;
 import io.helenus.sstable.file.SSTableCursor;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The memory of a node's scans, which read SSTables past the block cache: for each file that is being
-/// walked the block and the index page where the walk is, which cannot be refused, and from what is left
-/// a buffer to read several blocks at once. A scan takes at most a quarter, so that others have some too;
-/// with nothing left it reads block by block. Any thread.
+/// The memory budget of a node's scans, which bypass the block cache. The current block and index page of each open
+/// SSTable are always granted; read-ahead buffers come from the remainder. One scan takes at most a quarter, to
+/// leave memory for others. When the budget is exhausted, a scan reads one block at a time. Thread-safe.
 public final class ScanMemory {
     /// A block, an index page and their keys, of an ordinary size.
     private static final int CURSOR_BYTES = 40 << 10;

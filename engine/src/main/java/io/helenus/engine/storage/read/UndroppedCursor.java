@@ -7,8 +7,8 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowPurger;
 import org.jspecify.annotations.Nullable;
 
-/// What is read of a table that has a column again: a cursor without the cells that are not newer than the
-/// drop. Only such tables have one. Reused; one thread. Closes its source.
+/// Hides the cells of a dropped and re-added column that are not newer than the drop. Used only for tables that
+/// have such a column. Reusable and confined to one thread. Closes its source.
 public final class UndroppedCursor implements RowCursor {
     private final DroppedContent rules = new DroppedContent(DroppedCells.NONE);
     private final RowPurger purger = new RowPurger();

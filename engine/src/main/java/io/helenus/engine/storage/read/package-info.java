@@ -1,5 +1,17 @@
-/// Cursors and memory behind a `ReadView`: runs of non-overlapping SSTables, cursors narrowed by an index, and the
-/// filter for dropped columns. Internal to [io.helenus.engine.storage]; a cursor belongs to one thread.
+/// The cursors and memory accounting behind a `ReadView`. Internal to [io.helenus.engine.storage]; a cursor is
+/// confined to one thread.
+///
+/// SSTables that do not overlap form a sorted run. A key is in at most one file of a run, so a point read finds
+/// that file by binary search, and a scan keeps one file of each run open at a time.
+///
+/// | class             | job                                                               |
+/// |-------------------|-------------------------------------------------------------------|
+/// | `FileRuns`        | groups SSTables into sorted runs                                  |
+/// | `RunCursor`       | iterates over one run                                             |
+/// | `NarrowedCursor`  | restricts a cursor to given positions, such as an index's matches |
+/// | `UndroppedCursor` | hides the cells of dropped columns from reads                     |
+/// | `DroppedContent`  | purges the cells of dropped columns from new SSTables             |
+/// | `ScanMemory`      | the memory budget of scans                                        |
 @NullMarked
 package io.helenus.engine.storage.read;
 

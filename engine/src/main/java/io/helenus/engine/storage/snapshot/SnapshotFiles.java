@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The files of one snapshot: `snapshots/<tag>` in a table's directory holds links to its SSTables, a
-/// manifest of these (so that it is a table of its own), `schema.cql`, and last of all `manifest.json`,
-/// in Cassandra's format. It is made and deleted under the name `.<tag>.tmp`, which no tag can be, so
-/// that what has its tag for a name is whole; what a killed process leaves is deleted at the next start.
-/// Stateless but for its file system; does I/O.
+/// Creates, reads and deletes the directory of one snapshot, `snapshots/<tag>` in a table's directory. It holds
+/// links to the SSTables, their manifest, `schema.cql` and, written last, `manifest.json` in Cassandra's format. A
+/// snapshot is created and deleted under the name `.<tag>.tmp`, which is not a valid tag, so a directory named
+/// after a tag is always complete. Leftovers of a killed process are deleted at the next startup. Holds no state
+/// except its file system; does I/O.
 public final class SnapshotFiles {
     public static final String DIRECTORY = "snapshots";
     public static final String JSON_FILE = "manifest.json";

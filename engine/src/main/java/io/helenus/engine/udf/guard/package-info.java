@@ -1,9 +1,9 @@
-/// What the bytecode of user-defined functions calls so that no function takes more time or memory than it may.
-/// [io.helenus.engine.udf.guard.Budget] counts; the others stand for, or come before, methods of the Java library whose
-/// costs are not bounded by the size of what they are given.
+/// The runtime guards that enforce the time and memory limits of user-defined functions.
+/// [io.helenus.engine.udf.guard.Budget] does the accounting. The other classes replace or precede Java library
+/// methods whose cost is not bounded by the size of their arguments.
 ///
-/// Called by generated classes only, on the thread that calls a function. Public, as these come from a class loader
-/// of their own; nothing else may use it.
+/// Called only by generated classes, on the thread that calls the function. The guards are public because generated
+/// classes have their own class loader; no other code may use them.
 @NullMarked
 package io.helenus.engine.udf.guard;
 

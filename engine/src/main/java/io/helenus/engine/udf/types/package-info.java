@@ -1,8 +1,9 @@
-/// What functions get as values that the Java library has no class for, and what makes them. Names and methods are
-/// those that functions written for Cassandra know; [io.helenus.engine.udf.types.JavaCodec] has the table of types.
+/// The argument and result classes of user-defined functions for CQL types that have no class in the Java library,
+/// and their factories. Class and method names match those that functions written for Cassandra use;
+/// [io.helenus.engine.udf.types.JavaCodec] has the type mapping.
 ///
-/// Values belong to one call of a function, or to the state of one aggregate. They are as large as what they were made of, and bring no method whose
-/// costs a function could drive up.
+/// A value belongs to one function call or to the state of one aggregate. Its size is bounded by the data that it
+/// was built from, and it has no method whose cost a function could inflate.
 @NullMarked
 package io.helenus.engine.udf.types;
 
