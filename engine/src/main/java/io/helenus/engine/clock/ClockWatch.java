@@ -33,9 +33,9 @@ public final class ClockWatch {
             warnings.accept(
                     String.format(
                             Locale.ROOT,
-                            "The clock went back by %.1f s. Until it has caught up, writes get the"
-                                    + " timestamps that follow the latest one; those of clients that bring"
-                                    + " their own lose against what was written before, and cells live"
+                            "The clock went back by %.1f s. Until it catches up, server-side"
+                                    + " timestamps continue from the latest one, writes with client-side"
+                                    + " timestamps lose to earlier writes, and cells with a TTL live"
                                     + " longer",
                             (expected - nowMicros) / MICROS));
         }

@@ -137,7 +137,7 @@ final class ClusterEdit {
         if (underWay != null
                 && underWay.hasMoved()) { // then some nodes still read by what was before
             throw new InvalidTransformationException(
-                    "The rows of keyspace %s are about to have moved: try again in a few seconds"
+                    "The previous replication change of keyspace %s is still finishing: try again in a few seconds"
                             .formatted(is.name()));
         }
         ReplicationParams before = underWay == null ? was.replication() : underWay.before();
@@ -151,7 +151,7 @@ final class ClusterEdit {
         Relocation underWay = rows.relocations().get(keyspace);
         if (underWay == null) {
             throw new InvalidTransformationException(
-                    "The rows of keyspace %s are where they belong".formatted(keyspace));
+                    "Keyspace %s has no replication change in progress".formatted(keyspace));
         }
         relocation(keyspace, underWay.hasMoved() ? null : new Relocation(underWay.before(), true));
     }
@@ -201,7 +201,7 @@ final class ClusterEdit {
         for (ClusterNode other : nodes.values()) {
             if (other.endpoint().equals(endpoint) && !other.hostId().equals(hostId)) {
                 throw new InvalidTransformationException(
-                        "Address %s is of node %s already".formatted(endpoint, other.hostId()));
+                        "Address %s belongs to node %s".formatted(endpoint, other.hostId()));
             }
         }
     }
@@ -229,7 +229,7 @@ final class ClusterEdit {
         ClusterNode node = require(hostId);
         if (members.contains(hostId)) {
             throw new InvalidTransformationException(
-                    "Node %s is a metadata member and must be replaced as such first"
+                    "Node %s is a metadata member and must be replaced in that role first"
                             .formatted(node));
         }
         nodes.remove(hostId);
@@ -256,7 +256,7 @@ final class ClusterEdit {
         ClusterNode node = require(hostId);
         if (!members.contains(hostId)) {
             throw new InvalidTransformationException(
-                    "Node %s is no metadata member".formatted(node));
+                    "Node %s is not a metadata member".formatted(node));
         }
         if (members.size() == 1) {
             throw new InvalidTransformationException(

@@ -67,7 +67,7 @@ public final class ClusterPlans {
             ClusterNode other = state.node(joining.endpoint());
             if (other != null) {
                 throw new InvalidTransformationException(
-                        "Address %s is of node %s already"
+                        "Address %s belongs to node %s"
                                 .formatted(joining.endpoint(), other.hostId()));
             }
             if (!wanted.isEmpty()) {
@@ -100,7 +100,7 @@ public final class ClusterPlans {
     private static @Nullable ClusterTransformation update(ClusterNode known, Joining now) {
         if (!known.location().equals(now.location())) {
             throw new InvalidTransformationException(
-                    "Node %s is registered in %s, now it says that it is in %s; a node does not move"
+                    "Node %s is registered in %s but was started in %s; its data centre and rack cannot change"
                             .formatted(known.hostId(), known.location(), now.location()));
         }
         boolean same =

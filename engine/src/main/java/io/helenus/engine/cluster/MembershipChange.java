@@ -187,14 +187,14 @@ public final class MembershipChange implements StagedChange {
 
     private static Wait waitFor(ClusterNode other) {
         return new Wait(
-                "Node %s is %s, and rows are moved for one node at a time; if it does not come back, remove it with 'helenus node removenode %s'"
+                "Node %s is %s, and only one node can join or leave at a time; if it does not come back, remove it with 'helenus node removenode %s'"
                         .formatted(other, other.state(), other.hostId()));
     }
 
     private static void requirePlaced(ClusterState state, boolean hasTables) {
         if (hasTables && !state.hasRowsPlaced() && state.nodes().size() > 1) {
             throw new InvalidTransformationException(
-                    "The rows of this cluster are not where they belong yet: run 'helenus node repair' on one of its nodes first");
+                    "The data of this cluster has not been copied to its replicas yet: run 'helenus node repair' on one of its nodes first");
         }
     }
 }

@@ -60,7 +60,7 @@ public final class RelocationChange implements StagedChange {
         ClusterNode node = state.nextToMove();
         if (node != null) {
             return new Wait(
-                    "Rows of keyspace %s wait until node %s is no longer %s"
+                    "The replication change of keyspace %s waits until node %s is no longer %s"
                             .formatted(keyspace, node, node.state()));
         }
         if (relocation.hasMoved()) {

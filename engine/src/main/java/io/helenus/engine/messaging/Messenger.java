@@ -25,7 +25,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private static final Logger LOG = LoggerFactory.getLogger(Messenger.class);
 
     private static final RequestFailure CLOSED =
-            new RequestFailure(RequestFailure.Reason.CLOSED, 0, "this node ends");
+            new RequestFailure(RequestFailure.Reason.CLOSED, 0, "this node is shutting down");
 
     /// @param executor null where messages arrive
     private record Registered(@Nullable Executor executor, MessageHandler handler) {}
@@ -375,7 +375,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         Registered registered = handlers.get(message.verb().ordinal());
         if (registered == null) {
             done.run();
-            refuse(from, message, RemoteFailure.UNKNOWN_VERB, "the verb is not known there");
+            refuse(from, message, RemoteFailure.UNKNOWN_VERB, "the peer does not know this verb");
             return;
         }
         Executor executor = registered.executor();
@@ -387,9 +387,9 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         try {
             executor.execute(() -> handleLater(registered.handler(), asker, message, done));
         } catch (RejectedExecutionException e) {
-            LOG.debug("No room for {} of {}", message.verb(), from, e);
+            LOG.debug("Rejecting {} from {}: the queue is full", message.verb(), from, e);
             done.run();
-            refuse(from, message, RemoteFailure.OVERLOADED, "too much waits there");
+            refuse(from, message, RemoteFailure.OVERLOADED, "the peer's request queue is full");
         }
     }
 
@@ -472,7 +472,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         try {
             executor.execute(() -> deliver(request, from, message, done));
         } catch (RejectedExecutionException e) {
-            LOG.warn("An answer of {} to {} finds nobody", from, request.verb(), e);
+            LOG.warn("Cannot dispatch the response from {} to {}", from, request.verb(), e);
             done.run();
         }
     }
@@ -481,7 +481,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         try {
             deliver(request, from, message);
         } catch (RuntimeException e) {
-            LOG.error("The answer of {} to {} could not be taken", from, request.verb(), e);
+            LOG.error("The handler of the response from {} to {} failed", from, request.verb(), e);
         } finally {
             done.run();
         }
@@ -557,7 +557,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         try {
             executor.execute(() -> tell(request, failure));
         } catch (RejectedExecutionException e) {
-            LOG.warn("The failure of {} at {} finds nobody", request.verb(), request.to(), e);
+            LOG.warn("Cannot dispatch the failure of {} at {}", request.verb(), request.to(), e);
         }
     }
 
@@ -565,7 +565,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         try {
             request.handler().onFailure(request.to(), failure);
         } catch (RuntimeException e) {
-            LOG.error("The failure of {} could not be taken", request.verb(), e);
+            LOG.error("The failure handler of {} failed", request.verb(), e);
         }
     }
 

@@ -96,7 +96,7 @@ public final class PaxosMessage {
         int rest = bytes.length - PARTITION_AT - partition - 1;
         if (partition == 0 || rest < 0 || !isKind(bytes[PARTITION_AT + partition], rest)) {
             throw new ReplicaFormatException(
-                    "A question about a ballot of %d bytes".formatted(bytes.length));
+                    "Malformed Paxos request of %d bytes".formatted(bytes.length));
         }
         return new PaxosMessage(bytes, partition);
     }
@@ -213,6 +213,6 @@ public final class PaxosMessage {
 
     private static ReplicaFormatException damaged(byte[] bytes) {
         return new ReplicaFormatException(
-                "An answer about a ballot of %d bytes".formatted(bytes.length));
+                "Malformed Paxos response of %d bytes".formatted(bytes.length));
     }
 }

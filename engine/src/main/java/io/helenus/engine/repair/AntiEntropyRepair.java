@@ -145,11 +145,11 @@ public final class AntiEntropyRepair {
             if (cluster.state().schema().table(table.id()) == null) {
                 return; // it was dropped meanwhile
             }
-            LOG.warn("Table {} is not repaired: {}", table, e.getMessage());
+            LOG.warn("Repair of table {} failed: {}", table, e.getMessage());
             throw e.in(table);
         }
         LOG.info(
-                "Table {} is repaired: its replicas lacked something of {} partitions, {} bytes were sent",
+                "Repair of table {} is complete: {} partitions were out of sync, {} bytes transferred",
                 table,
                 one.partitions,
                 one.bytes);

@@ -244,7 +244,7 @@ public final class ReplicaSync {
                             : Reason.UNREACHABLE,
                     failures.stream()
                             .map(each ->
-                                    "%s did not take rows that it lacked: %s"
+                                    "%s failed to write missing rows: %s"
                                             .formatted(each.replica(), each.reason()))
                             .collect(Collectors.joining("; ")));
         }

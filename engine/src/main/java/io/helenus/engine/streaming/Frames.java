@@ -19,7 +19,7 @@ final class Frames {
         Frame require(int expected) throws StreamException {
             if (type != expected) {
                 throw new StreamException(
-                        "message %d is expected, there is %d".formatted(expected, type));
+                        "expected message type %d, received %d".formatted(expected, type));
             }
             return this;
         }

@@ -127,7 +127,7 @@ final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
             try {
                 to.onMessage(Frames.of(next));
             } catch (IOException | RuntimeException e) {
-                LOG.warn("A stream from {} ends: {}", context.channel().remoteAddress(), e, e);
+                LOG.warn("The stream from {} failed: {}", context.channel().remoteAddress(), e, e);
                 synchronized (frames) {
                     frames.clear();
                 }
@@ -147,7 +147,7 @@ final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
             try {
                 of.close();
             } catch (IOException e) {
-                LOG.warn("What arrived in part could not be kept", e);
+                LOG.warn("Cannot keep a partially received file for resumption", e);
             }
         }
     }
@@ -170,7 +170,7 @@ final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("A stream breaks off", cause);
+        LOG.debug("A stream connection broke", cause);
         var _ = context.close();
     }
 }

@@ -65,7 +65,7 @@ final class StreamReceiver implements AutoCloseable {
                 case StreamFormat.GET_REPLICAS -> sendReplicas();
                 default ->
                         throw new StreamException(
-                                "message %d is unknown here".formatted(frame.type()));
+                                "unknown message type %d".formatted(frame.type()));
             }
         } catch (StreamException e) {
             giveUp();
@@ -175,7 +175,7 @@ final class StreamReceiver implements AutoCloseable {
         }
         String refusal = tables.refusal();
         if (refusal != null) {
-            throw new StreamException("the node takes no files: " + refusal);
+            throw new StreamException("the node is rejecting streamed files: " + refusal);
         }
         StreamReceptions.Key wanted = new StreamReceptions.Key(into.schema().id(), bytes, checksum);
         IncomingFile begun = receptions.take(wanted);
@@ -217,12 +217,12 @@ final class StreamReceiver implements AutoCloseable {
         IncomingFile to = file;
         StreamReceptions.Key expected = key;
         if (to == null || expected == null) {
-            throw new StreamException("data came without a file");
+            throw new StreamException("received data before a file message");
         }
         long offset = in.getLong();
         if (offset != to.received() || in.remaining() > expected.bytes() - offset) {
             throw new StreamException(
-                    "%d bytes at %d came for %s, which has %d of %d"
+                    "received %d bytes at offset %d of %s, which has %d of %d"
                             .formatted(
                                     in.remaining(),
                                     offset,

@@ -98,14 +98,14 @@ public final class StreamSender implements AutoCloseable {
         }
         if (ByteWriter.getInt(answer, 0) != Hello.MAGIC) {
             throw new StreamException(
-                    "%s is no port of Helenus for nodes (storage_port)".formatted(address));
+                    "%s is not the storage_port of a Helenus node".formatted(address));
         }
         if (answer[5] != Hello.ACCEPTED) {
             throw new StreamException(
                     answer[5] == Hello.UNKNOWN_VERSION
                             ? "the node speaks version %d of the protocol, this program version %d"
                                     .formatted(answer[4], Hello.VERSION)
-                            : "the node does not take streams");
+                            : "the node does not accept streams");
         }
         version = Hello.versionOf(answer);
     }

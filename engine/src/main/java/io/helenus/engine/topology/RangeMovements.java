@@ -89,7 +89,7 @@ public final class RangeMovements {
     private void answer(Messenger messages, Endpoint from, Message message) {
         ByteBuffer payload = message.payload();
         if (payload.remaining() != 3 * Long.BYTES) {
-            messages.fail(from, message, BAD_REQUEST, "a question about rows has 24 bytes");
+            messages.fail(from, message, BAD_REQUEST, "a FETCH_ROWS request must have 24 bytes");
             return;
         }
         UUID subject = new UUID(payload.getLong(), payload.getLong());
@@ -164,7 +164,7 @@ public final class RangeMovements {
             asking.ask();
         }
         LOG.info(
-                "Node {} is {}: {} fetch rows",
+                "Node {} is {}: streaming to {}",
                 subject,
                 subject.state(),
                 gaining.isEmpty() ? "no nodes" : gaining.values());
@@ -195,7 +195,7 @@ public final class RangeMovements {
             } else if (member.hostId().equals(cluster.hostId())) {
                 hear(fetch(subject.hostId(), state.epoch(), member.endpoint()));
             } else if (messages == null) {
-                again("this node has not met others yet");
+                again("internode messaging has not started on this node yet");
             } else {
                 ByteBuffer question = ByteBuffer.allocate(3 * Long.BYTES);
                 question.putLong(subject.hostId().getMostSignificantBits());
@@ -223,7 +223,7 @@ public final class RangeMovements {
 
         private void again(String why) {
             if (!why.isEmpty() && !why.equals(obstacle)) {
-                LOG.warn("{} has not got the rows that it needs: {}", member, why);
+                LOG.warn("Streaming to {} is delayed: {}", member, why);
             }
             obstacle = why;
             timer.after(pauseNanos, this::ask);

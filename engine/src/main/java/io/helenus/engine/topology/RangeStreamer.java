@@ -166,7 +166,7 @@ final class RangeStreamer implements Runnable {
         for (StreamPlan.Part part : parts) {
             if (part.from().isEmpty()) {
                 LOG.error(
-                        "Rows of keyspace {} in {} ranges are lost: all nodes that had them are gone",
+                        "Data of keyspace {} in {} token ranges is lost: no replica of them remains",
                         part.keyspace().name(),
                         part.ranges().size());
             }

@@ -91,16 +91,16 @@ public final class ReplicationChangeDriver {
                         steps.take(
                                 new RelocationChange(keyspace), state -> move(state, keyspace), 0);
                 if (outcome instanceof Outcome.Unchanged) {
-                    LOG.info("The rows of keyspace {} are where they belong", keyspace);
+                    LOG.info("The replication change of keyspace {} is complete", keyspace);
                 } else {
-                    why = outcome.told("It is not agreed on");
+                    why = outcome.told("The metadata change was not committed");
                 }
             } catch (IOException | RuntimeException e) {
                 why = String.valueOf(e.getMessage());
             }
         }
         if (!why.isEmpty() && !why.equals(obstacle)) {
-            LOG.warn("Rows cannot go where their keyspaces want them: {}. It is tried again", why);
+            LOG.warn("Cannot complete a replication change: {}; retrying", why);
         }
         obstacle = why;
         timer.after(why.isEmpty() ? 0 : LOOK_NANOS, this::look);

@@ -120,7 +120,7 @@ final class StreamPlan {
         for (Member member : from) {
             if (!isUp.test(member.endpoint())) {
                 throw new IllegalStateException(
-                        "%s is down and has rows that are needed: start it".formatted(member));
+                        "%s is down and is needed as a streaming source: start it".formatted(member));
             }
         }
         Set<UUID> fallback = hostIds(from);

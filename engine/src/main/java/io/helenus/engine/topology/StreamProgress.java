@@ -34,7 +34,7 @@ public record StreamProgress(
     /// @throws IllegalArgumentException if the bytes are none
     static StreamProgress decode(ByteBuffer in) {
         if (in.remaining() < FIXED_BYTES) {
-            throw new IllegalArgumentException("A report of %d bytes".formatted(in.remaining()));
+            throw new IllegalArgumentException("Malformed streaming progress report of %d bytes".formatted(in.remaining()));
         }
         boolean isDone = in.get() != 0;
         long bytes = in.getLong();

@@ -139,7 +139,7 @@ public final class TopologyChangeDriver {
     private void follow(ClusterState state) throws IOException {
         List<ClusterNode> silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
         while (!silent.isEmpty()) {
-            LOG.warn("{} have to follow up to epoch {} first", silent, state.epoch());
+            LOG.warn("The topology change is waiting for {} to reach epoch {}", silent, state.epoch());
             silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
         }
     }
@@ -176,7 +176,7 @@ public final class TopologyChangeDriver {
         while (ended == null) {
             LockSupport.park(stage);
             if (waiting.isInterrupted()) {
-                throw new IOException("The change of the cluster was interrupted");
+                throw new IOException("The topology change was interrupted");
             }
             ended = end.get();
         }
@@ -194,7 +194,7 @@ public final class TopologyChangeDriver {
                             : failure;
             boolean isPlain = cause.getClass() == IOException.class; // its message says it all
             throw new IOException(
-                    "The cluster cannot be changed: " + (isPlain ? cause.getMessage() : cause),
+                    "The topology change failed: " + (isPlain ? cause.getMessage() : cause),
                     cause);
         }
     }

@@ -52,7 +52,7 @@ final class ClusterStateTest {
                         List.of(5L, 1000L));
         return Stream.of(
                 new Invalid(one, new Register(node(1)), "registered already"),
-                new Invalid(one, new Register(sameAddress), "127.0.0.1:7000 is of node"),
+                new Invalid(one, new Register(sameAddress), "127.0.0.1:7000 belongs to node"),
                 new Invalid(one, new Register(sameToken), "Token 1000 is of 127.0.0.1:7000"),
                 new Invalid(one, new FinishJoin(host(1)), "is NORMAL, only one that is JOINING"),
                 new Invalid(one, new FinishJoin(host(7)), "no node " + host(7)),
@@ -65,11 +65,11 @@ final class ClusterStateTest {
                 new Invalid(leaving, new AddMember(host(2)), "only a normal one"),
                 new Invalid(one, new AddMember(host(1)), "already"),
                 new Invalid(one, new RemoveMember(host(1)), "the only metadata member"),
-                new Invalid(joining, new RemoveMember(host(2)), "is no metadata member"),
+                new Invalid(joining, new RemoveMember(host(2)), "is not a metadata member"),
                 new Invalid(
                         joining,
                         new Update(host(2), endpoint(1), endpoint(1), "0.1.0"),
-                        "is of node " + host(1)));
+                        "belongs to node " + host(1)));
     }
 
     @ParameterizedTest

@@ -295,7 +295,7 @@ final class MessengerTest {
         Message unanswered = request("a");
         messenger.close();
         assertThat(unanswered.id()).isNotZero();
-        assertThat(heard).containsExactly("10.0.0.2:7000 CLOSED 0 this node ends");
+        assertThat(heard).containsExactly("10.0.0.2:7000 CLOSED 0 this node is shutting down");
         messenger.request(OTHER, Verb.GOSSIP, bytes("b"), SECOND, Runnable::run, noting);
         assertThat(heard).as("never within the call").hasSize(1);
         time.pass(1);

@@ -102,17 +102,17 @@ final class UnwelcomePeersTest {
                         "a browser",
                         "GET / HTTP/1.1\r\nHost: here\r\n\r\n",
                         "",
-                        "it does not begin as nodes and tools do"),
+                        "it does not speak the internode protocol"),
                 new Stranger(
                         "a later protocol",
                         ofVersion(9, Hello.hello(Hello.MESSAGES)),
                         text(Hello.answer(Hello.UNKNOWN_VERSION)),
-                        "it wants kind 2 of version 9"),
+                        "unsupported connection kind 2 or version 9"),
                 new Stranger(
                         "messages of later versions only",
                         hello + greetingOfVersions(9, 12),
                         accepted,
-                        "it speaks versions 9 to 12 of messages, this node 2 to 3"),
+                        "it supports internode versions 9 to 12, this node 2 to 3"),
                 new Stranger(
                         "garbage after a good beginning",
                         hello + "\0(Dear Sir or Madam, may I ask for a moment of your time?",
@@ -161,11 +161,11 @@ final class UnwelcomePeersTest {
                 new WrongSeed(
                         "a mail server",
                         "220 mail.example.org ESMTP\r\n",
-                        "what listens there is no Helenus node"),
+                        "the peer is not a Helenus node"),
                 new WrongSeed(
                         "a later release",
                         ofVersion(9, Hello.answer(Hello.UNKNOWN_VERSION)),
-                        "it takes no messages (status 1, version 9)"));
+                        "it does not accept internode messages (status 1, version 9)"));
     }
 
     @ParameterizedTest

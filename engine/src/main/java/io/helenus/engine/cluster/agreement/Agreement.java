@@ -426,7 +426,7 @@ public final class Agreement {
         UUID own = present == null ? expectedClusterId : present.clusterId();
         UUID theirs = message.clusterId();
         if (own != null && theirs != null && !own.equals(theirs)) {
-            warn(from, "is of cluster %s, this node is of %s".formatted(theirs, own));
+            warn(from, "belongs to cluster %s, but this node belongs to %s".formatted(theirs, own));
             return false;
         }
         if (message.sender().equals(hostId)) {

@@ -151,7 +151,7 @@ final class Proposer {
         if (halted != null) {
             node.answerNow(id, proposal.undecided(halted, List.of()));
         } else if (proposals.size() == settings.proposalsMax()) {
-            String why = "%d proposals wait at this node already".formatted(proposals.size());
+            String why = "%d proposals are already pending on this node".formatted(proposals.size());
             node.answerNow(id, proposal.undecided(why, List.of()));
         } else {
             proposals.addLast(proposal);
@@ -387,7 +387,7 @@ final class Proposer {
                 finish(proposal, new Outcome.Committed(epoch, after));
             } else if (proposal.entry != null && skipped > ClusterState.RECENT_MAX) {
                 String why =
-                        "this node was %d epochs behind and cannot see all that happened"
+                        "this node was %d epochs behind and cannot tell whether the proposal was committed"
                                 .formatted(skipped);
                 finish(proposal, new Outcome.Unknown(why, List.of()));
             }
@@ -447,7 +447,7 @@ final class Proposer {
     private String missing(@Nullable Attempt present, List<ClusterNode> silent) {
         long millis = settings.proposalTimeoutNanos() / NANOS_PER_MILLI;
         if (silent.isEmpty()) {
-            return "others came first for %d ms".formatted(millis);
+            return "contention with other proposals for %d ms".formatted(millis);
         }
         String text =
                 "no answer within %d ms from %s"

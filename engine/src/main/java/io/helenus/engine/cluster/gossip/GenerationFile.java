@@ -35,7 +35,7 @@ public final class GenerationFile {
                 || bytes.getInt(0) != MAGIC
                 || bytes.getInt(CRC_AT) != crc(bytes)) {
             LOG.warn(
-                    "{} is damaged: the node's generation is made of its clock",
+                    "{} is corrupt; deriving the gossip generation from the clock",
                     files.describe(NAME));
             return 0;
         }

@@ -236,7 +236,7 @@ public final class GossipService {
         try {
             decoded = GossipCodec.decode(message.payload());
         } catch (GossipFormatException e) {
-            LOG.debug("A gossip message of {} makes no sense", from, e);
+            LOG.debug("Malformed gossip message from {}", from, e);
             return;
         }
         perform(gossiper.onMessage(from, decoded, nanoTime(), wallMicros()));
@@ -247,7 +247,7 @@ public final class GossipService {
             switch (effect) {
                 case GossipEffect.Send send -> send(send.to(), send.message());
                 case GossipEffect.Discovered found -> {
-                    LOG.info("Node {} is known now", found.endpoint());
+                    LOG.info("Discovered node {} through gossip", found.endpoint());
                     tell(each -> each.discovered(found.endpoint(), found.generation()));
                 }
                 case GossipEffect.Restarted again -> {
@@ -271,7 +271,7 @@ public final class GossipService {
         try {
             bytes = GossipCodec.encode(message);
         } catch (IllegalArgumentException e) {
-            LOG.error("A gossip message to {} could not be made", to, e);
+            LOG.error("Cannot encode a gossip message to {}", to, e);
             return;
         }
         environment.messenger().send(to, Verb.GOSSIP, ByteBuffer.wrap(bytes));
@@ -288,9 +288,9 @@ public final class GossipService {
     private void down(GossipEffect.Down down) {
         LOG.info(
                 switch (down.reason()) {
-                    case CONVICTED -> "Node {} is down: it was silent for too long (phi {})";
-                    case GONE -> "Node {} is down: nothing listens there any more";
-                    case SHUT_DOWN -> "Node {} is down: it said so";
+                    case CONVICTED -> "Node {} is down: no heartbeat for too long (phi {})";
+                    case GONE -> "Node {} is down: its port refuses connections";
+                    case SHUT_DOWN -> "Node {} is down: it announced its shutdown";
                     case REMOVED -> "Node {} is down: it was removed";
                     case RESTARTED -> "Node {} was down: it has restarted";
                 },
@@ -306,7 +306,7 @@ public final class GossipService {
         try {
             environment.generations().save(generation);
         } catch (IOException e) {
-            LOG.error("The generation {} could not be saved", generation, e);
+            LOG.error("Cannot save gossip generation {}", generation, e);
         }
     }
 
@@ -323,7 +323,7 @@ public final class GossipService {
             try {
                 news.accept(listener);
             } catch (RuntimeException e) {
-                LOG.error("A listener of gossip failed", e);
+                LOG.error("A gossip listener failed", e);
             }
         }
     }

@@ -23,7 +23,7 @@ public interface ClusterMetadata {
     default ClusterState state() {
         ClusterState present = current();
         if (present == null) {
-            throw new IllegalStateException("The node is in no cluster yet");
+            throw new IllegalStateException("The node has not joined a cluster yet");
         }
         return present;
     }

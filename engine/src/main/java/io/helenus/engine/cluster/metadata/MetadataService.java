@@ -281,7 +281,7 @@ public final class MetadataService implements ClusterMetadata {
     }
 
     private static IllegalStateException ended() {
-        return new IllegalStateException("The node ends");
+        return new IllegalStateException("The node is shutting down");
     }
 
     // ---- what others see
@@ -345,11 +345,11 @@ public final class MetadataService implements ClusterMetadata {
             UUID id, ClusterPlanner planner, boolean again, CompletableFuture<Outcome> result) {
         String wrong = null;
         if (closed) {
-            wrong = "The node ends";
+            wrong = "The node is shutting down";
         } else if (agreement.state() == null) {
-            wrong = "The node is in no cluster yet";
+            wrong = "The node has not joined a cluster yet";
         } else if (proposals.containsKey(id)) {
-            wrong = "Proposal %s is waiting already".formatted(id);
+            wrong = "Proposal %s is already pending".formatted(id);
         }
         if (wrong != null) {
             boolean _ = result.completeExceptionally(new IllegalStateException(wrong));
@@ -470,7 +470,7 @@ public final class MetadataService implements ClusterMetadata {
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("The node ends", e);
+            LOG.debug("The node is shutting down", e);
         }
     }
 
@@ -480,7 +480,7 @@ public final class MetadataService implements ClusterMetadata {
             decoded = AgreementCodec.decode(message.payload());
         } catch (ClusterFormatException e) {
             if (warned.size() < WARNED_MAX && warned.add(from)) {
-                LOG.warn("A message of {} on metadata makes no sense: {}", from, e.getMessage());
+                LOG.warn("Malformed metadata message from {}: {}", from, e.getMessage());
             }
             return;
         }
@@ -573,7 +573,7 @@ public final class MetadataService implements ClusterMetadata {
                 case AgreementEffect.Answer(UUID id, Outcome outcome) -> answer(id, outcome);
                 case AgreementEffect.Halted(String why) -> {
                     halted = why;
-                    LOG.error("This node takes no part in agreeing on metadata any more: {}", why);
+                    LOG.error("This node has stopped participating in metadata consensus: {}", why);
                 }
                 case AgreementEffect.Forked(String why) -> onFork.accept(why);
                 case AgreementEffect.Recovered() -> toApplier(onRecovered);
@@ -629,7 +629,7 @@ public final class MetadataService implements ClusterMetadata {
         try {
             pending.rewrite(content, latestFeatureLevel());
         } catch (IOException e) {
-            LOG.error("{} could not be written anew", log.describe(), e);
+            LOG.error("{} could not be rewritten", log.describe(), e);
             if (isNews || !log.isWhole()) {
                 return String.valueOf(e.getMessage());
             }
@@ -664,7 +664,7 @@ public final class MetadataService implements ClusterMetadata {
             pending.forget();
             return agreement.onNotWritten(only, why, now());
         }
-        LOG.error("{} could not be written, it is tried again", log.describe(), failure);
+        LOG.error("{} could not be written; retrying", log.describe(), failure);
         if (!writesAgain) {
             writesAgain = true;
             environment.timer().after(WRITE_AGAIN_NANOS, () -> post(() -> run(this::again)));
@@ -686,7 +686,7 @@ public final class MetadataService implements ClusterMetadata {
             try {
                 listener.changed(before, after);
             } catch (RuntimeException | Error e) {
-                LOG.error("A listener of the cluster's state failed", e);
+                LOG.error("A cluster state listener failed", e);
             }
         }
         appliedEpoch = after.epoch();

@@ -151,7 +151,7 @@ final class Handshake {
         int newest = Byte.toUnsignedInt(greeting.get(1));
         return oldest <= MessagingVersion.CURRENT && newest >= MessagingVersion.OLDEST
                 ? null
-                : "it speaks versions %d to %d of messages, this node %d to %d"
+                : "it supports internode versions %d to %d, this node %d to %d"
                         .formatted(
                                 oldest, newest, MessagingVersion.OLDEST, MessagingVersion.CURRENT);
     }
@@ -170,11 +170,11 @@ final class Handshake {
             // A later release may append fields: it cannot know our version before it connects.
             boolean extended = newest > MessagingVersion.CURRENT;
             if (!Lane.exists(lane) || (in.hasRemaining() && !extended)) {
-                throw new MessagingFormatException("a handshake that makes no sense");
+                throw new MessagingFormatException("malformed handshake");
             }
             return new Greeting(newest, Lane.of(lane), number, compress, cluster, from, to);
         } catch (BufferUnderflowException | IllegalArgumentException e) {
-            throw new MessagingFormatException("a handshake that makes no sense");
+            throw new MessagingFormatException("malformed handshake");
         }
     }
 
@@ -192,7 +192,7 @@ final class Handshake {
             UUID hostId = in.hasRemaining() ? new UUID(in.getLong(), in.getLong()) : null;
             return new Reply(Status.STATUSES[status], version, compress, reason, hostId);
         } catch (BufferUnderflowException e) {
-            throw new MessagingFormatException("an answer that makes no sense");
+            throw new MessagingFormatException("malformed handshake reply");
         }
     }
 

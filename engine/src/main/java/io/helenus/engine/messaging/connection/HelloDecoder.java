@@ -69,7 +69,7 @@ final class HelloDecoder extends ByteToMessageDecoder {
         in.skipBytes(1);
         if (magic != Hello.MAGIC) {
             // Not one of ours: nothing that we say would be understood.
-            log(context, "it does not begin as nodes and tools do");
+            log(context, "it does not speak the internode protocol");
             in.skipBytes(in.readableBytes());
             var _ = context.close();
             return;
@@ -81,7 +81,7 @@ final class HelloDecoder extends ByteToMessageDecoder {
                         : wanted == null ? Hello.UNKNOWN_KIND : Hello.ACCEPTED;
         ByteBuf answer = Unpooled.wrappedBuffer(Hello.answer(status, offered));
         if (wanted == null || status != Hello.ACCEPTED) {
-            log(context, "it wants kind %d of version %d".formatted(kind, version));
+            log(context, "unsupported connection kind %d or version %d".formatted(kind, version));
             var _ = context.writeAndFlush(answer).addListener(ChannelFutureListener.CLOSE);
             return;
         }
@@ -113,7 +113,7 @@ final class HelloDecoder extends ByteToMessageDecoder {
         Object remote = context.channel().remoteAddress();
         String host = remote instanceof InetSocketAddress address ? address.getHostString() : "?";
         if (shared.limiter().permits(host)) {
-            LOG.warn("Closed the connection of {} to the port of other nodes: {}", remote, what);
+            LOG.warn("Closed the connection from {} to storage_port: {}", remote, what);
         }
     }
 

@@ -307,7 +307,7 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
             LOG.debug("The connection of {} broke", remote, found);
         } else if (limiter.permits("garbage of " + host(context.channel()))) {
             LOG.warn(
-                    "Closed the connection of {}, it sent what makes no sense: {}",
+                    "Closed the connection from {} after a malformed message: {}",
                     remote,
                     found instanceof MessagingFormatException
                             ? found.getMessage()

@@ -72,7 +72,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
             refuse(
                     context,
                     Status.TOO_MANY,
-                    "it has %d connections of other nodes, the limit"
+                    "it has reached its limit of %d inbound connections"
                             .formatted(shared.options().inboundConnectionsMax()));
             return;
         }
@@ -115,7 +115,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
     private void refuse(ChannelHandlerContext context, Status status, String reason) {
         if (shared.limiter().permits("refuses " + host(context) + status)) {
             LOG.warn(
-                    "Refused the connection of {}: it was told that {}",
+                    "Refused an internode connection from {}, replying: {}",
                     context.channel().remoteAddress(),
                     reason);
         }

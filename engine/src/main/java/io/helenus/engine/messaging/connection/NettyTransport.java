@@ -204,7 +204,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                                     shared.self(),
                                     message,
                                     DropReason.QUEUE_FULL,
-                                    "%d bytes of messages of this node to itself wait, the limit is %d"
+                                    "%d bytes of loopback messages are queued, the limit is %d"
                                             .formatted(ownBudget.used(), ownBudget.bytesMax()));
                         }
                     });

@@ -50,7 +50,7 @@ final class OutboundConnection extends ByteToMessageDecoder {
         } else if (reply.version() < MessagingVersion.OLDEST
                 || reply.version() > greeting.newest()) {
             throw new MessagingFormatException(
-                    "it wants version %d of messages, this node offered %d to %d"
+                    "it chose internode version %d, this node offered %d to %d"
                             .formatted(
                                     reply.version(), MessagingVersion.OLDEST, greeting.newest()));
         } else {
@@ -74,11 +74,11 @@ final class OutboundConnection extends ByteToMessageDecoder {
         int status = in.readUnsignedByte();
         in.skipBytes(Short.BYTES);
         if (magic != Hello.MAGIC) {
-            throw new MessagingFormatException("what listens there is no Helenus node");
+            throw new MessagingFormatException("the peer is not a Helenus node");
         }
         if (status != Hello.ACCEPTED) {
             throw new MessagingFormatException(
-                    "it takes no messages (status %d, version %d)".formatted(status, version));
+                    "it does not accept internode messages (status %d, version %d)".formatted(status, version));
         }
         accepted = true;
     }

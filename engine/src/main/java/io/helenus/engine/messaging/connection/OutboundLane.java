@@ -119,7 +119,7 @@ final class OutboundLane {
                 }
             }
             case CONNECTED -> write(false);
-            case CLOSED -> queue.dropAll(DropReason.CLOSED, "this node ends");
+            case CLOSED -> queue.dropAll(DropReason.CLOSED, "this node is shutting down");
             case CONNECTING, WAITING -> {} // the end of that looks at the queue
         }
         watch();
@@ -233,7 +233,7 @@ final class OutboundLane {
             lastFailure = text;
             queue.dropAll(reason, "%s cannot be reached: %s".formatted(to, text));
             if (reason == DropReason.REFUSED && shared.limiter().permits("refused by " + to)) {
-                LOG.warn("Node {} does not talk to this one: {}", to, text);
+                LOG.warn("Node {} refused the connection: {}", to, text);
             } else {
                 LOG.debug("No connection to {} ({}): {}", to, lane, text);
             }
@@ -325,8 +325,8 @@ final class OutboundLane {
         sweeping = false;
         queue.dropExpired();
         if (state == State.CONNECTED && queue.isStalled(shared.nanoTime().getAsLong())) {
-            LOG.info("Node {} has taken nothing for long: the connection is given up", to);
-            failed(attempt, DropReason.CONNECTION_LOST, "it took nothing for too long");
+            LOG.info("Closing the stalled connection to {}: the peer is not reading", to);
+            failed(attempt, DropReason.CONNECTION_LOST, "the connection stalled");
         }
         watch();
     }
@@ -345,7 +345,7 @@ final class OutboundLane {
             }
             state = State.CLOSED;
             channel = null;
-            queue.dropAll(DropReason.CLOSED, "this node ends");
+            queue.dropAll(DropReason.CLOSED, "this node is shutting down");
         });
     }
 }

@@ -95,7 +95,7 @@ final class OutboundQueue {
     }
 
     private static String full(String whose, ByteBudget budget) {
-        return "%d bytes of messages wait for %s, the limit is %d"
+        return "%d bytes of messages are queued for %s, the limit is %d"
                 .formatted(budget.used(), whose, budget.bytesMax());
     }
 

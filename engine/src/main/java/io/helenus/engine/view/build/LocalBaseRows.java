@@ -22,7 +22,7 @@ public record LocalBaseRows(StorageEngine storage, Coordinator coordinator)
 
     private static <T> CompletionStage<T> notServed() {
         return CompletableFuture.failedStage(
-                new IllegalStateException("It or its table is not served"));
+                new IllegalStateException("The view or its base table is not served"));
     }
 
     @Override

@@ -203,7 +203,7 @@ public final class ViewBuilds implements AutoCloseable {
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("The node ends", e);
+            LOG.debug("The node is shutting down", e);
         }
     }
 
@@ -346,7 +346,7 @@ public final class ViewBuilds implements AutoCloseable {
                 store.write(kept());
             } catch (IOException e) {
                 LOG.warn(
-                        "How far materialized views are built is not kept: a restart repeats it",
+                        "Cannot save the progress of materialized view builds; a restart repeats the unsaved part",
                         e);
             }
         }
@@ -362,7 +362,7 @@ public final class ViewBuilds implements AutoCloseable {
         Progress progress = current();
         if (progress != null) {
             LOG.warn(
-                    "Building materialized view {} goes on later, it failed",
+                    "Building materialized view {} failed; retrying later",
                     progress.view(),
                     failure);
             timer.after(RETRY_NANOS, () -> run(tried));

@@ -33,7 +33,7 @@ final class ViewRepairCompletion extends WriteCompletion {
             isOver.await();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("Interrupted while a row was mended", e);
+            throw new IllegalStateException("Interrupted while repairing a view row", e);
         }
         CqlException why = failure;
         if (why != null) {

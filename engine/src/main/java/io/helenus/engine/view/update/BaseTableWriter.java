@@ -141,7 +141,7 @@ public final class BaseTableWriter implements ViewMaintenance {
             table.endTruncations();
         } catch (IOException e) {
             LOG.warn(
-                    "The views of table {} are truncated, and made anew at the next start",
+                    "Cannot record the end of the truncation of table {}; its views are truncated and rebuilt at the next start",
                     table,
                     e);
         }

@@ -477,7 +477,7 @@ final class AgreementTest {
         assertThat(one.of(AgreementEffect.Send.class)).isEmpty();
         assertThat(one.of(AgreementEffect.Warned.class)).hasSize(1);
         assertThat(one.of(AgreementEffect.Warned.class).getFirst().text())
-                .contains("127.0.0.2:7000", "is of cluster " + new UUID(9, 9));
+                .contains("127.0.0.2:7000", "belongs to cluster " + new UUID(9, 9));
     }
 
     @Test

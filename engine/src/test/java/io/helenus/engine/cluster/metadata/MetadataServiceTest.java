@@ -346,9 +346,9 @@ final class MetadataServiceTest {
         assertThat(waiting).isNotDone();
         var _ = cluster.await(one.service.close());
         cluster.run(SECOND);
-        assertThat(waiting.exceptionNow()).hasMessage("The node ends");
+        assertThat(waiting.exceptionNow()).hasMessage("The node is shutting down");
         CompletableFuture<Outcome> later = one.service.propose(ddl(CREATE)).toCompletableFuture();
         cluster.run(SECOND);
-        assertThat(later.exceptionNow()).hasMessage("The node ends");
+        assertThat(later.exceptionNow()).hasMessage("The node is shutting down");
     }
 }

@@ -250,7 +250,7 @@ final class BadInputTest {
             Reply reply = reply(untilClosed(socket));
             assertThat(reply.status()).isEqualTo(Status.NO_COMMON_VERSION);
             assertThat(reply.reason())
-                    .isEqualTo("it speaks versions 4 to 9 of messages, this node 2 to 3");
+                    .isEqualTo("it supports internode versions 4 to 9, this node 2 to 3");
         }
     }
 

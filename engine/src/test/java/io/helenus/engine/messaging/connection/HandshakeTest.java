@@ -119,7 +119,7 @@ final class HandshakeTest {
     @Test
     void otherVersionsAreNamed() {
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {4, 5})))
-                .isEqualTo("it speaks versions 4 to 5 of messages, this node 2 to 3");
+                .isEqualTo("it supports internode versions 4 to 5, this node 2 to 3");
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 0}))).isNotNull();
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 9}))).isNull();
     }

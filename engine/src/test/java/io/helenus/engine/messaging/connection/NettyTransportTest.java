@@ -287,7 +287,7 @@ final class NettyTransportTest {
             }
             Dropped dropped = a.nextDropped();
             assertThat(dropped.reason()).isEqualTo(DropReason.QUEUE_FULL);
-            assertThat(dropped.text()).contains("wait for " + there + ", the limit is 2097152");
+            assertThat(dropped.text()).contains("queued for " + there + ", the limit is 2097152");
             assertThat(lane(a, there, Lane.SMALL).queuedBytes())
                     .isLessThanOrEqualTo(TestPeer.options().queueBytesMax());
             // What gossip has to say goes past all that.
