@@ -5,8 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/// Notices when somebody sets the machine's clock back, which writes and expiring cells depend on. Of the
-/// ticking thread.
+/// Warns when the system clock steps back, which affects write timestamps and TTLs. Used only by the ticking thread.
 public final class ClockWatch {
     private static final double MICROS = TimeUnit.SECONDS.toMicros(1);
 

@@ -1,18 +1,20 @@
-/// Keeps a node with a wrong system clock from harming its cluster.
+/// Detects clock skew, and keeps a node with a wrong system clock from harming its cluster. Coordinators consult
+/// `ClockGuard` before each request.
 ///
-/// | class          | what it is                                                                          |
-/// |----------------|-------------------------------------------------------------------------------------|
-/// | `ClockGuard`   | the node's wall clock: the system clock, or the cluster's time while that is skewed |
-/// | `ClockProbe`   | measures the clocks of a few peers once a second                                    |
-/// | `IssuedTimes`  | a strictly increasing sequence of times that the guard may have to rewind           |
+/// | class | job |
+/// |---|---|
+/// | `ClockGuard` | the node's wall clock: the system clock, or the cluster's time while the system clock is skewed |
+/// | `ClockProbe` | measures the clocks of a few peers once a second |
+/// | `ClockWatch` | logs a warning when the system clock steps back |
+/// | `IssuedTimes` | a strictly increasing sequence of times that the guard may have to rewind |
 ///
-/// Every clock is held as its offset from this node's monotonic clock. The *reference* is the offset on which a majority
-/// of the measured clocks, this node's included, agrees. A step of the system clock therefore shows at the next request,
-/// not at the next measurement, and so does its correction.
+/// Every clock is stored as its offset from this node's monotonic clock. The *reference* is the offset on which a majority
+/// of the measured clocks, this node's included, agrees. A step of the system clock is therefore detected at the next
+/// request, without waiting for a measurement, and so is its correction.
 ///
 /// While the system clock is more than 10 s from the reference, the node refuses to coordinate, and its background work
-/// (compaction, hints, expiry of Paxos state) uses the reference. Without a majority the last reference stays as long as
-/// some clock agrees with it: of two nodes, the one whose clock has stepped refuses. A node without peers has no
+/// (compaction, hints, expiry of Paxos state) uses the reference. Without a majority, the last reference remains valid as
+/// long as some clock agrees with it: of two nodes, the one whose clock has stepped refuses. A node without peers has no
 /// reference and trusts its clock.
 ///
 /// # Messages

@@ -1,40 +1,46 @@
-/// What a cluster agrees on: its schema, its nodes with their tokens and states, and which of them
-/// are metadata members. All of it is one [io.helenus.engine.cluster.ClusterState], the result of
-/// applying one totally ordered log of entries. `agreement` below decides what the next entry is,
-/// `metadata` runs it in a node and is what the rest of the node uses, `gossip` finds out who is up.
+/// The cluster metadata: the schema, the nodes with their tokens and states, and the metadata members. Together they form
+/// one [io.helenus.engine.cluster.ClusterState], the result of applying a totally ordered log, the *metadata log*.
+/// Everything in this package is immutable and may be used on any thread, except that a `StagedChange` tracks its progress.
 ///
-/// | class                   | what it is                                                        |
-/// |-------------------------|-------------------------------------------------------------------|
-/// | `ClusterState`          | everything after an epoch; makes that of the next                 |
-/// | `ClusterTransformation` | one change, in resolved terms                                     |
-/// | `LogEntry`              | a change with its epoch and the proposal that it comes from       |
-/// | `ClusterPlanner`        | what somebody wants, as a function of the state                   |
-/// | `ClusterPlans`          | the planners of DDL, joining, leaving, membership                 |
-/// | `StagedChange`          | a change of who has which rows, which takes several steps         |
-/// | `MembershipChange`      | the steps of a node into the cluster, and out of it               |
-/// | `RelocationChange`      | the steps of rows whose keyspace is replicated in another way now |
-/// | `FeatureLevel`, `Release` | what the cluster may use, and what each node supports           |
-/// | `ClusterCodec`          | all of them as bytes                                              |
+/// | subpackage | job |
+/// |---|---|
+/// | `agreement` | decides the next log entry by Paxos |
+/// | `metadata` | runs that protocol in a node; the interface that other packages use |
+/// | `gossip` | failure detection |
+/// | `identity` | seeds, host ids and address changes |
 ///
-/// The *epoch* of a state is the number of its last entry. Applying an entry needs nothing but the
-/// state before it: no clock, no randomness, no address look-up. Table ids, column ids and tokens
-/// are chosen by whoever proposes and are in the entry, so they are the same everywhere. A state
-/// carries a hash over all entries that led to it: two nodes at the same epoch have the same hash,
-/// or something is very wrong.
+/// | class | job |
+/// |---|---|
+/// | `ClusterState` | the metadata at one epoch; applies an entry to produce the next state |
+/// | `ClusterTransformation` | one change, with all its ids and tokens resolved |
+/// | `LogEntry` | a transformation with its epoch and proposal id |
+/// | `ClusterPlanner` | computes a transformation from the latest state |
+/// | `ClusterPlans` | the planners for DDL, joining, leaving and metadata membership |
+/// | `StagedChange` | a multi-step change of ownership, run by [io.helenus.engine.topology] |
+/// | `MembershipChange` | the steps of bootstrap, decommission and removenode |
+/// | `RelocationChange` | the steps of a change of a keyspace's replication |
+/// | `FeatureLevel`, `Release` | the features that the cluster may use, and those that each node supports |
+/// | `ClusterCodec` | serialises entries and states |
 ///
-/// A node is `JOINING` from the moment it is registered with its tokens, `ARRIVED` when it has its
-/// data, and `NORMAL`; `LEAVING` while it hands them over, `DEPARTED` when others have them, and gone
-/// after that. [io.helenus.gossip.ring.Ring] and the changes under way are made from these states; what
-/// each of them means for requests says [io.helenus.engine.cluster.MembershipChange].
+/// The *epoch* of a state is the number of its last entry. Applying an entry is deterministic: it uses only the previous
+/// state, and no clock, randomness or name lookup. The proposer chooses table ids, column ids and tokens and puts them in
+/// the entry. A state carries a hash over all its entries, so different hashes at the same epoch mean a forked log.
 ///
-/// When the replication of a keyspace changes, its rows are somewhere else than it says. Until they have moved, its
-/// [io.helenus.engine.cluster.Relocation] is a part of the state.
+/// | node state | meaning |
+/// |---|---|
+/// | `JOINING` | registered with its tokens; a pending replica that is bootstrapping |
+/// | `ARRIVED` | has its data and serves reads; the old replicas still receive writes |
+/// | `NORMAL` | a full replica |
+/// | `LEAVING` | its ranges are being streamed to other nodes |
+/// | `DEPARTED` | other nodes serve its ranges; it is removed next |
 ///
-/// *Metadata members* are the nodes that vote on the next entry. The first is the node that created
-/// the cluster, the next two to join follow. A transformation adds or removes one at a time; a
-/// member cannot leave the cluster before it was replaced, except the last node.
+/// The [io.helenus.gossip.ring.Ring] and the pending ranges are derived from these states.
+/// [io.helenus.engine.cluster.MembershipChange] lists where reads and writes go in each. After a keyspace's replication has
+/// changed, the state holds a [io.helenus.engine.cluster.Relocation] with the old replication until the data has moved.
 ///
-/// Everything here is immutable; any thread.
+/// *Metadata members* are the acceptors that decide the next entry: the node that created the cluster and the next two to
+/// join. A transformation adds or removes one member at a time. A member must be replaced before it leaves the cluster,
+/// unless it is the last node.
 ///
 /// # Feature levels
 ///
@@ -50,9 +56,9 @@
 ///
 /// Add a level, and an internode version with it, only if the current one has been released.
 ///
-/// # Bytes
+/// # Serialisation
 ///
-/// Integers are big-endian. `text` is u16 length and UTF-8, `bytes` i32 length and so many bytes,
+/// Integers are big-endian. `text` is u16 length and UTF-8, `bytes` i32 length and that many bytes,
 /// `list` i32 count and items, `endpoint` u8 4 or 16, the address, u16 port.
 ///
 /// | part           | fields                                                                   |
@@ -82,11 +88,11 @@
 /// |                | ascending by keyspace; the last two not in format 1, whose rows are not  |
 /// |                | placed                                                                   |
 /// | relocation     | text keyspace · u8 1 if its rows have moved · list of (text option ·     |
-/// |                | text value) of the replication that they come from                       |
+/// |                | text value) of the previous replication                                  |
 ///
 /// Host ids ascend as `UUID.compareTo` orders them. Limits: 256 bytes a name, 1024 tokens of a node,
-/// 4096 nodes with 262 144 tokens, 63 members, 16 MiB a transformation, 64 MiB a schema. What is over a limit, unknown
-/// or left over is refused with the byte at which it was found.
+/// 4096 nodes with 262 144 tokens, 63 members, 16 MiB a transformation, 64 MiB a schema. Oversized, unknown
+/// or trailing data is rejected with its byte offset.
 @NullMarked
 package io.helenus.engine.cluster;
 

@@ -1,13 +1,12 @@
-/// Messages between nodes. [io.helenus.engine.messaging.MessageTransport] takes single messages from
-/// node to node; [io.helenus.engine.messaging.Messenger] makes requests and responses of them, with
-/// time-outs, and finds the handler of each [io.helenus.engine.messaging.Verb]. Whatever nodes agree on,
-/// ask or tell each other goes through a messenger; streams of files have connections of their own.
+/// Internode messaging. [io.helenus.engine.messaging.MessageTransport] delivers single messages.
+/// [io.helenus.engine.messaging.Messenger] builds requests and responses with timeouts on top of it, and dispatches each
+/// [io.helenus.engine.messaging.Verb] to its handler. All internode traffic uses a messenger, except SSTable streams, which
+/// have their own connections.
 ///
-/// In a real node the transport is [io.helenus.engine.messaging.connection.NettyTransport]; a simulation puts its
-/// own network in its place, and all above stays the same.
+/// In a real node the transport is [io.helenus.engine.messaging.connection.NettyTransport]. A simulation substitutes its own
+/// network and runs the layers above unchanged.
 ///
-/// To add a verb: a constant in `Verb` with a number of its own, and a handler that is registered before
-/// the node listens.
+/// To add a verb, add a `Verb` constant with an unused number, and register its handler before the node listens.
 ///
 /// # Versions
 ///
@@ -46,70 +45,63 @@
 ///
 /// # Threads
 ///
-/// A messenger may be used by any thread. Handlers and callbacks run on the executors that they were
-/// registered with, or without one where a message arrives: on an event loop, where they must not block.
-/// They never run within a call that sends. In a `NettyTransport` everything about a connection
-/// happens on its event loop; other threads put messages into its queue.
+/// Any thread may use a messenger. Handlers and callbacks run on the executor that they were registered with. Without one
+/// they run on the receiving event loop and must not block. They never run inside a sending call. In a `NettyTransport`,
+/// each connection belongs to one event loop, and other threads only add messages to its queue.
 ///
-/// # What is promised
+/// # Guarantees
 ///
-/// A message arrives at most once, whole and unaltered, or not at all; two of them in any order. Every
-/// request ends exactly once: with a response, with the other node's reason, or with why this node has
-/// none. Every message has a deadline: what is older is dropped before it is sent, when it has arrived,
-/// and when its turn comes at its handler.
+/// A message is delivered at most once and intact. Messages may be reordered. Every request completes exactly once: with a
+/// response, a remote failure or a local failure. Every message has a deadline, which is checked before sending, on
+/// arrival, and before its handler runs; expired messages are dropped.
 ///
-/// The age of a message on its way is told without comparing clocks: each says the sender's monotonic
-/// time, the receiver takes the fastest one of the connection for one without delay, and what others
-/// need more is their delay ([io.helenus.engine.messaging.connection.TransitClock]).
+/// Transit time is estimated without synchronised clocks. Each message carries the sender's monotonic time, and the
+/// receiver measures delays relative to the connection's fastest message
+/// ([io.helenus.engine.messaging.connection.TransitClock]).
 ///
-/// # One message for several nodes
+/// # Forwarding
 ///
-/// What is meant for nodes that are near each other and far from here crosses the distance once
-/// ([io.helenus.engine.messaging.Messenger#requestByWayOfFirst]): the first node gets it with a *route*
-/// that names the others, passes it on to them, and forgets it. Each answers the node that asks, which has
-/// a request with an id and a time-out of its own for each. Messages are passed on only to members of
-/// the cluster, and only for them.
+/// A request for several nodes of a remote data centre crosses the link once
+/// ([io.helenus.engine.messaging.Messenger#requestByWayOfFirst]). The first node receives it with a *route* that lists the
+/// others, forwards it, and keeps no state. Each node responds directly to the requester, which has a separate request id
+/// and timeout for each. Messages are forwarded only from and to nodes of the cluster.
 ///
 /// # Connections
 ///
-/// A node connects to each node that it has something to say to; what is said on a connection is answered on
-/// it, if the answer is small. For each peer there are three lanes, so that nothing large or slow holds up
-/// what keeps the cluster together:
+/// A node connects to each peer that it sends to, and small responses return on the request's connection. Each peer has
+/// three *lanes*, so that large or slow messages never delay gossip and metadata:
 ///
-/// | lane   | connections        | what goes there                                                 |
-/// |--------|--------------------|-----------------------------------------------------------------|
-/// | urgent | 1                  | verbs that say so (gossip, the metadata log), whatever their size |
-/// | small  | 1 per event loop   | others up to 64 KiB                                             |
-/// | large  | 1                  | others above; compressed, if both sides want that               |
+/// | lane | connections | carries |
+/// |---|---|---|
+/// | urgent | 1 | verbs marked urgent (gossip, the metadata log), of any size |
+/// | small | 1 per event loop | other messages up to 64 KiB |
+/// | large | 1 | larger messages; compressed if both sides enable it |
 ///
-/// An event loop that sends small messages does so on a connection of its own, and reads the answers there:
-/// where it serves the client, too, a request to another node changes no thread here. All messages that are
-/// there when the loop has its turn go out with one flush.
+/// An event loop sends small messages and reads their responses on its own connection, so a client request that it
+/// coordinates needs no thread switch. All messages that are queued when the loop runs are sent with one flush.
 ///
-/// A lane connects when it has something to send. While it cannot, it waits before it tries again, twice
-/// as long each time, with jitter, up to a limit (1 s on the urgent lane); a connection from the peer ends the waiting. What is
-/// queued when an attempt fails is dropped as unreachable. A connection that takes nothing for too long
-/// is given up.
-/// When a connection of the urgent lane has ended it is made again at once: if no process listens there any more, the
-/// receiver hears so, and gossip need not wait for a silence.
+/// A lane connects on demand. After a failure it retries with exponential backoff and jitter, up to a limit (1 s on the
+/// urgent lane); an inbound connection from the peer ends the backoff. A failed attempt drops the queued messages as
+/// unreachable. A stalled connection is closed. The urgent lane reconnects immediately, and reports a refused connection,
+/// so that gossip marks a dead process down without waiting for missed heartbeats.
 ///
-/// A response that is larger than a message may be is replaced by a failure that has its size and the limit.
+/// A response above the message size limit is replaced by a failure that states its size and the limit.
 ///
-/// # Memory
+/// # Backpressure
 ///
-/// [io.helenus.engine.messaging.connection.MessagingOptions] has the limits. What is queued and not yet taken by
-/// the socket counts for its lane and, but for the urgent lane, for the whole node; a message that does
-/// not fit is dropped at once. Who does not take its answers is not read from. What has arrived and is not yet handled counts for its connection and,
-/// but for urgent ones, for the whole node; above the limit nothing more is read there, and TCP holds
-/// the peer back. A buffer grows with the bytes that come, never with a length that is claimed.
+/// [io.helenus.engine.messaging.connection.MessagingOptions] has the limits. Outbound bytes that the socket has not yet taken
+/// count against a budget per lane, and a message that does not fit is dropped at once. Inbound bytes that are not yet
+/// handled count against a budget per connection; above it the node stops reading, and TCP slows the peer down. Except on
+/// the urgent lane, both also count against node-wide budgets. The node also stops reading from a peer that does not read
+/// its responses. Buffers grow with the bytes received, never with a declared length.
 ///
 /// A message counts as handled when its handler returns. A handler that keeps a request longer must bound what it keeps,
 /// and refuse the rest with [io.helenus.engine.messaging.Messenger#reject].
 ///
-/// # On the wire
+/// # Wire format
 ///
-/// All protocols between nodes share one port, `storage_port`. The side that connects says what it wants
-/// with a [io.helenus.engine.messaging.connection.Hello], the other accepts or closes the connection. Integers are
+/// All internode protocols share `storage_port`. The connecting side names its protocol in a
+/// [io.helenus.engine.messaging.connection.Hello], and the other side accepts or closes the connection. Integers are
 /// big-endian.
 ///
 /// | hello    | bytes | meaning                                                                  |
@@ -120,7 +112,7 @@
 /// | offer    |     1 | streaming: the sender's newest internode version (0 means 2); else 0     |
 /// | reserved |     1 | 0                                                                        |
 ///
-/// | answer   | bytes | meaning                                                                  |
+/// | response | bytes | meaning                                                                  |
 /// |----------|------:|--------------------------------------------------------------------------|
 /// | magic    |     4 | `HELN`                                                                   |
 /// | version  |     1 | the highest that the node speaks                                         |
@@ -128,8 +120,8 @@
 /// | chosen   |     1 | the lower of the offer and the node's newest internode version           |
 /// | reserved |     1 | 0                                                                        |
 ///
-/// For messages, each side then sends one part of the handshake, the connecting one with its hello
-/// already. A *string* is a u16 length and UTF-8; an *address* is a u8 4 or 16, so many bytes, u16 port.
+/// For messaging, the connecting side sends a greeting together with its hello, and the accepting side sends a reply. A
+/// *string* is a u16 length and UTF-8; an *address* is a u8 4 or 16, that many bytes, and a u16 port.
 ///
 /// | greeting  | bytes | meaning                                                                 |
 /// |-----------|------:|-------------------------------------------------------------------------|
@@ -141,8 +133,8 @@
 /// | flags     |     1 | 1 the sender would compress                                             |
 /// | cluster   |   ... | string, its `cluster_name`                                              |
 /// | from      |   ... | address of the sender                                                   |
-/// | to        |   ... | address that it thinks it talks to                                      |
-/// | checksum  |     4 | CRC32C of all before                                                    |
+/// | to        |   ... | address of the intended recipient                                       |
+/// | checksum  |     4 | CRC32C of the preceding bytes                                           |
 ///
 /// | reply     | bytes | meaning                                                                 |
 /// |-----------|------:|-------------------------------------------------------------------------|
@@ -151,43 +143,43 @@
 /// |           |       | itself, 4 the address is another node's, 5 too many connections         |
 /// | version   |     1 | the one to be used                                                      |
 /// | flags     |     1 | 1 payloads may be compressed                                            |
-/// | reason    |   ... | string, for the log of who was refused                                  |
+/// | reason    |   ... | string, for the refused node's log                                      |
 /// | host id   |    16 | of the accepting node; only in a welcome of version 3 or later          |
-/// | checksum  |     4 | CRC32C of all before                                                    |
+/// | checksum  |     4 | CRC32C of the preceding bytes                                           |
 ///
-/// The versions stand at the same place in every version of the greeting, so that a later one can be
-/// told that there is no common one. A node of version 2 rejects a greeting with further fields, but ignores
-/// unknown flags and further fields of a reply; later nodes ignore further fields from a newer peer. After `welcome` both sides send frames, the accepting one only
-/// answers:
+/// The version fields have the same offset in every version of the greeting, so any two nodes can detect that they have no
+/// common version. A node of version 2 rejects a greeting with further fields, but ignores unknown flags and further fields
+/// of a reply; later nodes ignore further fields from a newer peer. After a welcome both sides send frames, the accepting
+/// side only responses:
 ///
 /// | frame     |  at | bytes | meaning                                                           |
 /// |-----------|----:|------:|-------------------------------------------------------------------|
 /// | length    |   0 |     4 | of the payload as it is sent                                      |
 /// | plain     |   4 |     4 | length of the payload before it was compressed                    |
-/// | verb      |   8 |     2 | see `Verb`; one that is not known is passed over                  |
+/// | verb      |   8 |     2 | see `Verb`; an unknown verb is skipped                            |
 /// | kind      |  10 |     1 | 1 one-way, 2 request, 3 response, 4 failure                       |
 /// | flags     |  11 |     1 | 1 the payload is an LZ4 block, 2 it begins with a route;          |
 /// |           |     |       | the high four bits are the payload's version minus 2              |
 /// | id        |  12 |     8 | of the request; 0 if one-way                                      |
 /// | epoch     |  20 |     8 | of the sender's metadata log                                      |
 /// | sent      |  28 |     8 | nanoseconds of the sender's monotonic clock                       |
-/// | life      |  36 |     4 | milliseconds that are left of its time                            |
-/// | checksum  |  40 |     4 | CRC32C of all before                                              |
+/// | life      |  36 |     4 | milliseconds until its deadline                                   |
+/// | checksum  |  40 |     4 | CRC32C of the preceding bytes                                     |
 /// | payload   |  44 |   ... |                                                                   |
 /// | checksum  | ... |     4 | CRC32C of the payload as it is sent                               |
 ///
 /// | route     | bytes | meaning                                                                 |
 /// |-----------|------:|-------------------------------------------------------------------------|
-/// | count     |     1 | of nodes to pass the request on to; 0 if it was passed on               |
+/// | count     |     1 | of nodes to forward the request to; 0 once forwarded                    |
 /// | nodes     |   ... | address of each; the first one's request has the id of this one plus 1, |
 /// |           |       | the second one's plus 2, ...                                            |
-/// | asker     |   ... | if count is 0: address of the node that gets the answer                 |
+/// | requester |   ... | if count is 0: address of the node that gets the response               |
 ///
-/// # What goes wrong
+/// # Errors
 ///
-/// Bytes that make no sense (a checksum, a length over the limit, an unknown kind or flag) close the
-/// connection with a line in the log that names the peer and the reason; the same of the same address
-/// comes at most once a minute. So does a refused handshake, on both sides. The sender connects anew.
+/// Malformed input (a wrong checksum, a length over the limit, an unknown kind or flag) closes the connection, and the
+/// sender reconnects. The receiver logs the peer and the reason, at most once a minute per address. Both sides log a refused
+/// handshake in the same way.
 @NullMarked
 package io.helenus.engine.messaging;
 

@@ -233,7 +233,8 @@ public final class MetadataLog implements Closeable {
     private void requireWhole() throws IOException {
         if (broken) {
             throw new IOException(
-                    files.describe(NAME) + " is unusable after an earlier write failure; restart the node");
+                    files.describe(NAME)
+                            + " is unusable after an earlier write failure; restart the node");
         }
     }
 

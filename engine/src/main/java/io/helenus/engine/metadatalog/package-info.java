@@ -1,24 +1,23 @@
-/// The metadata log: what a node must know before it can read anything else. Its own identity, and what
-/// its cluster has agreed on, the schema among it. A change is on disk and forced before anyone sees it.
+/// The files of the metadata directory, which a node reads before anything else. `metadata.log` holds the node's identity
+/// and its copy of the cluster metadata, including the schema. A change is fsynced before it becomes visible.
 ///
-/// | class                    | what it is                                                       |
-/// |--------------------------|------------------------------------------------------------------|
-/// | `MetadataLog`            | the file: records, appended and forced, or all written anew      |
-/// | `MetadataHistory`        | what was in it when it was opened                                |
-/// | `RestoreDetector`        | notices that the directory is a copy                             |
-/// | `SchemaStore`            | the current schema, and who hears of each change                 |
-/// | `PreparedStatementStore` | the file of prepared statements                                  |
-/// | `IssuedTimestamps`       | the latest timestamp that was given out                          |
-/// | `ViewBuildStore`         | how far materialized views are built                             |
+/// | class | job |
+/// |---|---|
+/// | `MetadataLog` | appends and fsyncs records, or rewrites the file |
+/// | `MetadataHistory` | the contents of the log when it was opened |
+/// | `RestoreDetector` | detects that the directory is a copy |
+/// | `SchemaStore` | the current schema and its listeners |
+/// | `PreparedStatementStore` | persists prepared statements |
+/// | `IssuedTimestamps` | the latest write timestamp that the node has issued |
+/// | `ViewBuildStore` | persists the progress of materialized view builds |
 ///
-/// What is agreed on, and how, is nothing that this package knows: `engine.cluster` uses the log as a place
-/// for records of its own. The log is opened at start before the commit log is replayed, and written by
-/// the thread that looks after the agreement. The schema is read from any thread.
+/// Consensus records are opaque here; [io.helenus.engine.cluster.agreement] defines them. The log is opened before commit
+/// log replay and written by the metadata service's owner thread. Any thread may read the schema.
 ///
 /// # `metadata.log`
 ///
-/// A header, then records. Integers are big-endian; each CRC32C is salted with the file's id, so
-/// that a record of another file never passes.
+/// A header, then records. Integers are big-endian. Each CRC32C is salted with the file's id, so a record of another file
+/// never verifies.
 ///
 /// | part   | at      | bytes | field       | meaning                                             |
 /// |--------|--------:|------:|-------------|-----------------------------------------------------|
@@ -39,18 +38,16 @@
 /// |    3 | identity: u128 host id · string cluster name · i32 count and i64 tokens               |
 /// |    4 | agreed: i32 count · (i32 length · record of `engine.cluster.agreement`) each          |
 ///
-/// Version 1 is from when each node was alone: its identity has the tokens, and the changes of the schema
-/// are there one by one. The first start of this release makes a cluster of one of it and writes the file
-/// anew. An identity without tokens is that of a node whose tokens are in what was agreed.
+/// Version 1 predates clusters: its identity record has the tokens, and each schema change is a record. At startup such a
+/// file is rewritten as the log of a one-node cluster. An identity without tokens means that they are in the cluster state.
 ///
-/// A record is written and forced; then its seal is written, and becomes durable with the next
-/// record or when the log is closed. So a record without a valid seal that nothing follows may be
-/// what a crash left of a change that nobody was told about: if it is not whole, it is cut off. A
-/// bad record that has its seal, or that anything valid follows, is damage: the node does not
-/// start, and the error names file and offset.
+/// A record is written and fsynced, and then its *seal* is written, which becomes durable with the next record or on close.
+/// An incomplete last record without a valid seal is therefore a torn write that was never acknowledged, and is truncated.
+/// A bad record that has a seal, or is followed by valid data, is corruption: the node does not start, and the error names
+/// the file and offset.
 ///
-/// After so many changes the agreement has the log written anew, as identity and a snapshot: under a
-/// temporary name, forced, renamed, the directory forced.
+/// The log is periodically rewritten as the identity and a snapshot: write a temporary file, fsync it, rename it, and fsync
+/// the directory.
 ///
 /// # `anchor`, `anchor.stamp`, `restored`
 ///
@@ -61,29 +58,28 @@
 ///
 /// # `prepared.log`
 ///
-/// The texts of prepared statements, so that drivers find them after a restart. The same header
-/// (magic `HPRS`, version 1) and records, without seals and not forced: what is lost or damaged is prepared
-/// again by its client when it is missed, so reading ends at the first record that is not whole.
+/// The texts of prepared statements, so that they survive a restart. The file has the same header (magic `HPRS`, version 1)
+/// and records, without seals or fsync. Reading stops at the first incomplete record, and drivers prepare a lost statement
+/// again.
 ///
 /// | body | i32 id length · id · u8 has keyspace · string keyspace · string text                  |
 /// |------|---------------------------------------------------------------------------------------|
 ///
-/// A record with an empty text says that the statement with its id was removed.
+/// A record with an empty text removes the statement with that id.
 ///
 /// # `view_builds`
 ///
-/// The same header (magic `HVBL`, version 1) and one record without a seal, written anew with each change. What is
-/// damaged counts as nothing, and views are built again.
+/// The same header (magic `HVBL`, version 1) and one record without a seal, rewritten on each change. A corrupt file is
+/// ignored, and the views are built again.
 ///
 /// | body | i32 count · (u128 view · u8 is built · i64 last token · i64 partitions) each          |
 /// |------|---------------------------------------------------------------------------------------|
 ///
 /// # Later versions
 ///
-/// A file of a version that this release does not know ends the start, and is not touched:
-/// nobody has gone back to an older release without noticing. Who means it moves `prepared.log` away;
-/// clients then prepare again. Magic, version and the crc of bytes 0 to 15 stand where they are in every
-/// version to come, and a record of a new kind needs a new version.
+/// A file with an unknown version stops startup and is left untouched, so a downgrade cannot go unnoticed. To downgrade
+/// deliberately, move `prepared.log` away; clients then prepare again. The magic, the version and the CRC of bytes 0 to 15
+/// keep their offsets in all future versions, and a new record kind needs a new version.
 @NullMarked
 package io.helenus.engine.metadatalog;
 

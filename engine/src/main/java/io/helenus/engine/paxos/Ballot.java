@@ -4,9 +4,9 @@ import io.helenus.engine.types.TimeUuid;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;
 
-/// The number of an attempt to change a partition: microseconds since 1970, so that its writes can have them as their
-/// timestamp, and whose it is. Two attempts with the same time are not in order; a replica takes part in only one of
-/// them. Its bytes are a version 1 UUID, as Cassandra's are.
+/// A Paxos ballot: a time in microseconds since 1970, which also serves as the write timestamp, and an owner. Two
+/// ballots with the same time are unordered, and an acceptor promises only one of them. Serialised as a version 1 UUID,
+/// as in Cassandra.
 ///
 /// @param owner random for each life of a node, with the variant of such UUIDs
 public record Ballot(long micros, long owner) {

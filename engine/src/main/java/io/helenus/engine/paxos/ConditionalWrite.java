@@ -3,8 +3,8 @@ package io.helenus.engine.paxos;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import org.jspecify.annotations.Nullable;
 
-/// A write whose conditions several replicas decide on, as the coordinator sees it. It is called by one thread at a time,
-/// and last with [#ended] or [#failed].
+/// The statement of a lightweight transaction, as its coordinator sees it. Called by one thread at a time; the last
+/// call is [#ended] or [#failed].
 public interface ConditionalWrite {
     /// Reads what the conditions are about: [PaxosRequest#rows], or if there are none the partition at the serial level.
     /// Called anew whenever others have come in between.

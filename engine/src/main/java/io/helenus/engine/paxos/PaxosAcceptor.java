@@ -25,8 +25,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/// This node's voice in decisions on changes of partitions. What it accepts is forced before it says so, and what it
-/// promises is covered by a [PromiseLimit]. Questions about one partition are answered one after the other. Any thread.
+/// This node's Paxos acceptor for lightweight transactions. It fsyncs an accepted proposal before it responds, and
+/// covers its promises with a [PromiseLimit]. Requests for one partition are handled one at a time. Any thread.
 public final class PaxosAcceptor {
     private static final PaxosRules RULES = PaxosRules.STANDARD;
     private static final int MICROS = 1_000_000;

@@ -10,10 +10,10 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Takes the steps of one request, each when what it waits for has come: on an event loop, which does other things in
-/// between, or on a thread that waits. A step names the next one; the request is over when one names none, or throws.
+/// Runs the phases of one Paxos request, each when its precondition holds: on an event loop without blocking, or on a
+/// thread that blocks. Each step schedules the next; the request ends when a step schedules none or throws.
 ///
-/// One thread at a time takes steps; [#wake] is for any.
+/// One thread at a time runs steps; any thread may call [#wake].
 final class PaxosDriver implements ResponseWaiter {
     private final @Nullable Executor loop;
     private final Consumer<RuntimeException> failed;

@@ -7,27 +7,27 @@ import java.util.Arrays;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a replica is asked in a ballot: for a promise, or to accept a change. Integers are big-endian.
+/// The wire format of a prepare or propose request and its response. Integers are big-endian.
 ///
 /// | field      | type | meaning                                                                         |
 /// |------------|------|---------------------------------------------------------------------------------|
 /// | table      | 16   | its id                                                                          |
 /// | kept       | u32  | seconds for which replicas remember the ballot                                  |
-/// | ballot     | 16   | zeros to look only                                                              |
+/// | ballot     | 16   | zeros: read only                                                                |
 /// | partition  | …    | token, length and key, as row keys begin                                        |
-/// | kind       | u8   | 0 a promise, 1 a promise and rows, 2 to accept a change                         |
-/// | rows       | …    | to the end, with kind 1: a question about rows of the partition                 |
+/// | kind       | u8   | 0 prepare, 1 prepare and read, 2 propose                                        |
+/// | rows       | …    | to the end, with kind 1: a read request for the partition                       |
 /// | origin     | 16   | with kind 2: of the change                                                      |
 /// | change     | …    | to the end                                                                      |
 ///
-/// The answer to both, in [#answer]:
+/// The response to both, in [#answer]:
 ///
 /// | field      | type | meaning                                                                         |
 /// |------------|------|---------------------------------------------------------------------------------|
 /// | flags      | u8   | 1 granted, 2 there is an accepted change, 4 there are rows                      |
 /// | promised   | 16   | the latest ballot before                                                        |
 /// | committed  | 16   | the ballot of the latest change that is in the table                            |
-/// | rows       | …    | u32 length and the answer to the question about rows, only if there are some    |
+/// | rows       | …    | u32 length and the read response, only with flag 4                              |
 /// | accepted   | 16   | ballot of the accepted change; this and the following only if there is one      |
 /// | origin     | 16   |                                                                                 |
 /// | change     | …    | to the end                                                                      |

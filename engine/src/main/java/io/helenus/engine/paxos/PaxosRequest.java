@@ -27,8 +27,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// A request that changes a partition if a condition holds, or reads what was decided last, where several nodes have
-/// the rows: does what its [Proposer] says, in [PaxosDriver].
+/// Coordinates one lightweight transaction or `SERIAL` read: performs the prepare, propose and commit steps that its
+/// [Proposer] asks for, on a [PaxosDriver].
 public final class PaxosRequest {
     /// Replicas keep ballots so long, or as long as deletions.
     private static final int KEPT_SECONDS_MIN = 3 * 60 * 60;

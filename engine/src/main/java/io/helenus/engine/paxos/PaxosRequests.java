@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// Makes requests that are decided among replicas. Any thread.
+/// The dependencies that all Paxos requests of this node share. Any thread.
 ///
 /// @param server answers for this node
 /// @param random for any thread

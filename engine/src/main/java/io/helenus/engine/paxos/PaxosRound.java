@@ -26,8 +26,9 @@ import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// One question about a ballot to as many replicas as have to say yes, the nearest first: to the others only if one of these
-/// is late or says nothing, or if a vote may still be won. One thread begins and ends it; answers come on any.
+/// Sends one prepare or propose request to a quorum of replicas, nearest first. The other replicas are contacted only
+/// if one of these is slow or fails, or if the proposal can still be accepted. One thread starts and ends the round;
+/// responses arrive on any thread.
 final class PaxosRound
         implements ResponseHandler, ReplicaReader.Asker, SpeculativeRetryTimer.Question {
     /// A vote is forced to a disk first.

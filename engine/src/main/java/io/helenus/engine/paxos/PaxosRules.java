@@ -2,8 +2,8 @@ package io.helenus.engine.paxos;
 
 import org.jspecify.annotations.Nullable;
 
-/// The decisions that the safety of conditional writes rests on, one method each. Production uses [#STANDARD]; tests
-/// override single ones to see that a simulation finds out. Nothing else is to be derived from it.
+/// The safety checks of Paxos, one per method. Production uses [#STANDARD]. Only tests subclass it, to inject bugs that
+/// the simulation must detect.
 public class PaxosRules {
     public static final PaxosRules STANDARD = new PaxosRules();
 

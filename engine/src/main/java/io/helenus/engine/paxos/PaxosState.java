@@ -2,7 +2,7 @@ package io.helenus.engine.paxos;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a replica knows of the ballots of one partition. Immutable.
+/// An acceptor's Paxos state for one partition. Immutable.
 ///
 /// @param promised the latest ballot that it takes part in
 /// @param accepted what it has accepted last

@@ -19,9 +19,9 @@ import java.util.Arrays;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a replica knows of the ballots of a partition, as a row of `system.paxos`. Each cell has the time of its
-/// ballot, so rows merge to the latest ones in whatever order they are written; and all of a ballot is forgotten at
-/// the same time on all replicas. Reused; one thread.
+/// Reads and writes a partition's [PaxosState] as a row of `system.paxos`. Each cell has its ballot's timestamp, so
+/// writes merge to the latest state in any order, and a ballot's cells expire at the same time on all replicas. Reused;
+/// one thread.
 ///
 /// | column                  | meaning                                                                     |
 /// |-------------------------|-----------------------------------------------------------------------------|
@@ -30,8 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// | `proposal`              | 16 bytes of the ballot of the request that wanted it first, and a mutation  |
 /// | `most_recent_commit_at` | ballot of the latest change that is in the table                            |
 ///
-/// The row of `system.paxos` itself, which nobody decides on, has the latest ballot that this node may have promised
-/// anywhere without forcing it: see [PromiseLimit].
+/// The row for the table `system.paxos` itself, which no LWT uses, stores the [PromiseLimit].
 public final class PaxosStateRow {
     private static final TableSchema TABLE = SystemSchema.paxos();
     private static final int PROMISED = id("in_progress_ballot");

@@ -2,7 +2,7 @@ package io.helenus.engine.paxos;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a replica answers to who prepares a ballot, or only looks.
+/// An acceptor's response to a Paxos request.
 ///
 /// @param isGranted whether it takes part, and from now on in no earlier ballot
 /// @param state before that

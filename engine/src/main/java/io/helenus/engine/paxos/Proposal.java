@@ -1,6 +1,6 @@
 package io.helenus.engine.paxos;
 
-/// A change of a partition that replicas are to accept. Immutable.
+/// A mutation of one partition that is proposed to the acceptors. Immutable.
 public final class Proposal {
     private static final byte[] NOTHING = {};
 

@@ -3,20 +3,19 @@ package io.helenus.engine.paxos;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What one request does to change a partition, or to read what was decided last: a state machine without I/O. Each
-/// call says what is to be done next; whoever drives it does that and calls the method that takes the result. One
-/// thread at a time.
+/// The Paxos proposer of one lightweight transaction or `SERIAL` read: a state machine without I/O. Each call returns
+/// the next step; the caller performs it and passes the result to the method in the last column. One thread at a time.
 ///
 /// | step     | what is to be done                                                   | then               |
 /// |----------|----------------------------------------------------------------------|--------------------|
-/// | PREPARE  | ask the replicas for promises for [#ballot], or only to look if none | [#promised]        |
-/// | PROPOSE  | have them accept [#proposal]                                         | [#voted]           |
+/// | PREPARE  | prepare [#ballot]; without one, only read the acceptors' state       | [#promised]        |
+/// | PROPOSE  | propose [#proposal]                                                  | [#voted]           |
 /// | COMMIT   | write [#proposal] to a quorum                                        | [#committed]       |
-/// | DECIDE   | read the partition, see whether there is something to change         | [#change], [#leave]|
-/// | BACK_OFF | let others finish                                                    | [#begin]           |
-/// | APPLIED  | write [#proposal] as the client wants; the request is over           |                    |
-/// | LEFT     | nothing: what a quorum has is what was decided                       |                    |
-/// | UNKNOWN  | nothing: whether the change was decided cannot be found out          |                    |
+/// | DECIDE   | read the partition and evaluate the conditions                       | [#change], [#leave]|
+/// | BACK_OFF | wait at random                                                       | [#begin]           |
+/// | APPLIED  | commit [#proposal] at the client's consistency level; done           |                    |
+/// | LEFT     | nothing: a quorum has all decided mutations                          |                    |
+/// | UNKNOWN  | nothing: the outcome cannot be determined                            |                    |
 public final class Proposer {
     public enum Step {
         PREPARE,

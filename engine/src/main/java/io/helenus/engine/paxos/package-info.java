@@ -1,30 +1,67 @@
-/// How replicas agree on the next change of a partition, by Paxos: each partition is decided on for itself. No I/O, no
-/// threads, no clock but the one that ballots are given; [io.helenus.engine.coordinator] sends, forces and waits.
+/// Lightweight transactions (LWTs) and `SERIAL` reads. Each partition is a separate Paxos instance: the request's
+/// coordinator is the proposer, and the partition's replicas are the acceptors. The metadata log has its own Paxos, in
+/// [io.helenus.engine.cluster.agreement].
 ///
-/// | class         | what it is                                                                          |
-/// |---------------|-------------------------------------------------------------------------------------|
-/// | `Proposer`    | one request: what to do next                                                        |
-/// | `PaxosState`  | what a replica has promised, accepted and written                                   |
-/// | `PaxosRules`  | the decisions that safety rests on                                                  |
-/// | `Ballots`     | generates ballots from the clock; one in the future affects only its partition      |
+/// [io.helenus.engine.coordinator.Coordinator] starts a `PaxosRequest` for each such request to a replicated table. A node
+/// that is the only replica needs no Paxos and uses the partition lock alone.
 ///
-/// A change goes through three rounds: replicas promise to take part in a ballot and in no earlier one, and say what they
-/// have of the rows by which the proposer decides; they accept the change; it is written to the table. What survives in
-/// any quorum, whoever dies when:
+/// | class | job |
+/// |---|---|
+/// | `PaxosRequest` | coordinates one request: sends the rounds that its `Proposer` asks for, and commits |
+/// | `PaxosRequests` | the dependencies that all requests share |
+/// | `ConditionalWrite` | the statement's callbacks: evaluate the conditions, receive the outcome |
+/// | `Proposer` | the proposer's state machine, without I/O |
+/// | `PaxosDriver` | runs the phases of one request, on the event loop until a phase has to block |
+/// | `PaxosRound` | sends one prepare or propose message to the replicas and collects the responses |
+/// | `PaxosAcceptor` | the replica's side of prepare and propose |
+/// | `PaxosState`, `PaxosStateRow` | an acceptor's state for one partition, and its row in `system.paxos` |
+/// | `PromiseLimit` | a persisted upper bound on promised ballots, which saves an fsync per promise |
+/// | `PaxosRules` | the safety checks, which simulations override to inject bugs |
+/// | `Ballot`, `Ballots` | a ballot, and its generator; a ballot in the future affects only its partition |
+/// | `Promise`, `Proposal`, `PaxosMessage` | the messages, and the wire format of the verb `PAXOS` |
 ///
-/// - a change that enough have accepted is decided. The next one who prepares a ballot finds it and finishes it;
-/// - a change is written to a quorum before anything later is proposed, so a read at a quorum sees all that was
-///   decided before it;
-/// - a read, or a write whose condition does not hold, ends only when nothing proposed earlier can still be decided:
-///   either no replica of a quorum has promised anything that is not over, or it proposes to change nothing, in a
-///   later ballot. So what a client once was told not to be there does not appear later by itself.
+/// # The phases of an LWT
 ///
-/// The rows that come with promises will do if all those replicas have written the same change last, and accepted none
-/// after it. Else some of them may have answered before another one wrote what was decided earlier: then the proposer
-/// reads the partition at a quorum, after the promises.
+/// 1. **Prepare** (`PaxosRequest.prepare`). A quorum of replicas promises to reject earlier ballots. Each promise carries
+///    the replica's last accepted proposal, its last commit, and the rows that the conditions need.
+/// 2. **Evaluate** (`PaxosRequest.decide`). The coordinator checks the conditions and builds the mutation.
+/// 3. **Propose** (`PaxosRequest.propose`). Once a quorum has accepted the mutation, it is decided.
+/// 4. **Commit** (`PaxosRequest.commit`). The coordinator sends the mutation to all replicas as an ordinary write
+///    ([io.helenus.engine.coordinator.write.WriteRound]), so a replica that misses it gets a hint. The same write carries a
+///    *commit marker* for `system.paxos`. The client gets its response when the statement's non-serial consistency level
+///    is met. A timeout at this point has write type `SIMPLE`, because the mutation is already decided.
 ///
-/// A read asks without a ballot first, and disturbs nobody. A request whose change was accepted by some, but not by
-/// enough, goes on until it knows what became of it: whoever finishes a change keeps its origin.
+/// If prepare finds an accepted proposal that is not committed, the coordinator first proposes it again and commits it to
+/// a quorum (`PaxosRequest.finish`). The proposal keeps its *origin*, the ballot in which it was first proposed. A
+/// coordinator whose proposal reached only a minority retries until it learns the outcome, and recognises its proposal by
+/// the origin. If time runs out first, the client gets "CAS write unknown".
+///
+/// The rows in the promises are used only if all those replicas report the same last commit and no later accepted
+/// proposal. Otherwise a replica may have responded before an earlier commit reached it, so the coordinator reads the
+/// partition at quorum after the promises. A `SERIAL` read first queries the acceptors without a ballot, so it does not
+/// preempt writers.
+///
+/// # Invariants
+///
+/// These hold in every quorum, whichever nodes crash:
+///
+/// - A proposal that a quorum has accepted is decided. The next proposer finds it and commits it.
+/// - A decided mutation is committed to a quorum before the next one is proposed, so a quorum read sees all earlier ones.
+/// - A read, or a write whose condition fails, returns only when no earlier proposal can still be decided: either no
+///   replica of a quorum has an unfinished promise, or the coordinator proposes an empty mutation in a later ballot. A
+///   write that a client has observed as not applied therefore never appears later.
+/// - An acceptor fsyncs an accepted proposal, by the commit log's group commit, before it responds. Promises are not
+///   synced one by one: `PromiseLimit` persists a bound one second ahead, and after a crash every ballot up to that bound
+///   counts as promised.
+///
+/// # Contention and threads
+///
+/// Prepare and propose go to a bare quorum, and to the other replicas if it has not responded within 20 ms. A node
+/// serialises its own requests for a partition ([io.helenus.engine.replica.PartitionLocks]), so only different coordinators
+/// contend. A preempted coordinator backs off for a random time and retries, for at most `cas_contention_timeout` in total.
+///
+/// A request continues after each round on the event loop that received it. It moves to a virtual thread only if it must
+/// read more than the promises carried.
 @NullMarked
 package io.helenus.engine.paxos;
 

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives all nodes that have ranges of a table, or are about to, what one of them lacks. Waits, so it is for virtual
-/// threads; any number of them.
+/// Runs anti-entropy repair: writes to each natural or pending replica of some token ranges the data that it is
+/// missing. Blocks; any number of virtual threads may call it.
 public final class AntiEntropyRepair {
     private static final Logger LOG = LoggerFactory.getLogger(AntiEntropyRepair.class);
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
-/// Which nodes are to have the same rows of a keyspace. Immutable.
+/// The token ranges of a keyspace to repair, and the replicas of each. Immutable.
 public final class RepairPlan {
     /// Ranges with the same nodes.
     ///

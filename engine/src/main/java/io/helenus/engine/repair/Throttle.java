@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/// Holds up virtual threads so that together they take no more bytes a second than allowed.
+/// Limits the combined bytes per second of its callers by blocking them. For virtual threads.
 public final class Throttle {
     private static final long SECOND = 1_000_000_000;
 

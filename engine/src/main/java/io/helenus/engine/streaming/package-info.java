@@ -3,12 +3,14 @@
 /// [io.helenus.engine.streaming.StreamSender] sends them. A [io.helenus.engine.streaming.ReplicaMap] tells the
 /// sender which node needs which token ranges.
 ///
+/// Bootstrap, decommission and repair do not use this package: they stream rows, see [io.helenus.engine.topology].
+///
 /// Event loops only split frames. Workers write the files, and a connection is read again when they have
 /// processed its frames. A sender blocks its thread.
 ///
 /// # A connection
 ///
-/// All of the node's protocols with other nodes share one port, `storage_port`, which belongs to
+/// All internode protocols share one port, `storage_port`, which belongs to
 /// [io.helenus.engine.messaging], and begin with the hello that is described there; streaming is kind 1.
 /// The hello also negotiates the messaging version. Integers are big-endian.
 ///
@@ -19,7 +21,7 @@
 /// | length   | u32   | of the payload, at most 1 MiB                                            |
 /// | type     | u8    | of the message                                                           |
 /// | payload  | …     | see below                                                                |
-/// | checksum | u32   | CRC32C of all before                                                     |
+/// | checksum | u32   | CRC32C of the preceding bytes                                            |
 ///
 /// # Messages
 ///

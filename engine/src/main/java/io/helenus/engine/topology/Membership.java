@@ -77,9 +77,9 @@ public final class Membership {
                 outcome = steps.take(entry, mover, JOIN_NANOS);
             }
             if (!(outcome instanceof Outcome.Unchanged)) {
-                throw new IOException(outcome.told("The cluster does not take this node in"));
+                throw new IOException(outcome.told("This node cannot join the cluster"));
             }
-            LOG.info("This node is part of {}", cluster.state());
+            LOG.info("This node has joined {}", cluster.state());
         } finally {
             busy.decrementAndGet();
         }
@@ -178,7 +178,7 @@ public final class Membership {
         ClusterNode subject = state.node(hostId);
         RangeMovements rows = movements;
         if (subject == null || rows == null) {
-            throw new IllegalStateException("No rows can be moved for " + hostId);
+            throw new IllegalStateException("Cannot stream data for node " + hostId);
         }
         var _ = TopologyChangeDriver.await(rows.move(state, subject));
     }

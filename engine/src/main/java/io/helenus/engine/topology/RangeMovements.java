@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sees to it that nodes have the rows of ranges before they are asked for them. Any thread.
+/// Starts streaming on the nodes that gain token ranges in a topology change, and polls them until they finish. Also
+/// serves those requests on this node. Any thread.
 public final class RangeMovements {
     private static final Logger LOG = LoggerFactory.getLogger(RangeMovements.class);
     private static final long ASK_NANOS = TimeUnit.SECONDS.toNanos(10);

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sees to it that rows go where their keyspace wants them after its replication was changed. Of all nodes the first
-/// that is up does it, so if that one dies another begins anew; two at a time do no harm.
+/// Moves a keyspace's data to its new replicas after its replication has changed. The first live node drives the
+/// change, and the next one starts over if it dies; two concurrent drivers are harmless.
 public final class ReplicationChangeDriver {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationChangeDriver.class);
     private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(3);

@@ -25,7 +25,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 
-/// Which ranges change their replicas when a node comes or goes, who needs them, and who has them. Immutable.
+/// The token ranges that change replicas when a node joins or leaves, with their streaming targets and sources.
+/// Immutable.
 final class StreamPlan {
     /// Ranges of all tables of a keyspace that come from the same nodes.
     ///
@@ -120,7 +121,8 @@ final class StreamPlan {
         for (Member member : from) {
             if (!isUp.test(member.endpoint())) {
                 throw new IllegalStateException(
-                        "%s is down and is needed as a streaming source: start it".formatted(member));
+                        "%s is down and is needed as a streaming source: start it"
+                                .formatted(member));
             }
         }
         Set<UUID> fallback = hostIds(from);

@@ -3,7 +3,7 @@ package io.helenus.engine.topology;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/// How far a node is with the rows that it needs (layout: see the package).
+/// The progress of streaming to one node. The package documentation has the wire format.
 ///
 /// @param bytes that other nodes have sent, and this one has compared
 /// @param partitions of which something was written; one that comes in several pages counts as often
@@ -34,7 +34,8 @@ public record StreamProgress(
     /// @throws IllegalArgumentException if the bytes are none
     static StreamProgress decode(ByteBuffer in) {
         if (in.remaining() < FIXED_BYTES) {
-            throw new IllegalArgumentException("Malformed streaming progress report of %d bytes".formatted(in.remaining()));
+            throw new IllegalArgumentException(
+                    "Malformed streaming progress report of %d bytes".formatted(in.remaining()));
         }
         boolean isDone = in.get() != 0;
         long bytes = in.getLong();

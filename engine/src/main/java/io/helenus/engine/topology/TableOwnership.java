@@ -12,7 +12,7 @@ import io.helenus.gossip.ring.TokenRange;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which part of each table belongs to this node, as the cluster changes. Any thread.
+/// The token ranges of each table that this node owns in the current cluster state, for cleanup. Any thread.
 public final class TableOwnership implements OwnedTokens {
     private volatile @Nullable ClusterMetadata cluster;
 

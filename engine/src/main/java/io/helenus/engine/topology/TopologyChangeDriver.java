@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Takes the steps of a [StagedChange], in a thread that waits. Several threads may take those of different ones.
+/// Runs the steps of a [StagedChange] and blocks until it ends. Several threads may run different changes.
 public final class TopologyChangeDriver {
     private static final Logger LOG = LoggerFactory.getLogger(TopologyChangeDriver.class);
     private static final long FOLLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -139,7 +139,10 @@ public final class TopologyChangeDriver {
     private void follow(ClusterState state) throws IOException {
         List<ClusterNode> silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
         while (!silent.isEmpty()) {
-            LOG.warn("The topology change is waiting for {} to reach epoch {}", silent, state.epoch());
+            LOG.warn(
+                    "The topology change is waiting for {} to reach epoch {}",
+                    silent,
+                    state.epoch());
             silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
         }
     }
@@ -194,8 +197,7 @@ public final class TopologyChangeDriver {
                             : failure;
             boolean isPlain = cause.getClass() == IOException.class; // its message says it all
             throw new IOException(
-                    "The topology change failed: " + (isPlain ? cause.getMessage() : cause),
-                    cause);
+                    "The topology change failed: " + (isPlain ? cause.getMessage() : cause), cause);
         }
     }
 }

@@ -1,53 +1,71 @@
-/// Moves rows to the nodes that are about to have them, when a node joins, leaves or is removed, or a keyspace is
-/// replicated in another way, and makes replicas equal when an operator wants that.
+/// Topology changes: bootstrap, decommission, removenode and changes of a keyspace's replication, with the streaming that
+/// they need. Streaming here copies rows through [io.helenus.engine.repair.ReplicaSync]; [io.helenus.engine.streaming] is
+/// only for bulk loading SSTables.
 ///
-/// | class             | what it is                                                                      |
-/// |-------------------|---------------------------------------------------------------------------------|
-/// | `RangeMovements`    | the door: has all nodes fetch what they need, and answers their questions       |
-/// | `TopologyChangeDriver`     | takes the steps of a change, from the first to the last                         |
-/// | `ReplicationChangeDriver`     | has rows go where keyspaces want them whose replication was changed             |
-/// | `PlacementUpdater`  | tells requests where rows are while they move                                   |
-/// | `StreamPlan`       | which ranges a node needs, and from whom                                        |
-/// | `RangeStreamer`        | the work of one node for one change                                             |
-/// | `StreamProgress`     | how far that is                                                                 |
-/// | `AntiEntropyRepair`          | gives all replicas of ranges what one of them lacks                             |
-/// | `RepairPlan`      | which nodes these are                                                           |
-/// | `OwnedRanges`       | which rows a node has to keep                                                   |
-/// | `Throttle`        | bytes a second of all of it                                                     |
+/// The node calls `Membership.enter` when it starts, and the admin commands call `Membership.leave` (decommission) and
+/// `Membership.remove` (removenode).
 ///
-/// The node that drives a change ([io.helenus.engine.cluster.MembershipChange]) polls every node that gains ranges; the
-/// first request starts streaming. The gaining node reads a page at a time from its sources, compares it with its own rows
-/// and writes what it lacks, with deletions and timestamps. It receives client writes meanwhile, in any order with these.
-/// After a restart it starts over, but does not write again what it has.
+/// | class | job |
+/// |---|---|
+/// | `Membership` | the entry point for bootstrap, decommission and removenode |
+/// | `TopologyChangeDriver` | runs the steps of a [io.helenus.engine.cluster.StagedChange]: proposes, waits, streams |
+/// | `RangeMovements` | starts streaming on each node that gains ranges and polls it; serves `FETCH_ROWS` |
+/// | `StreamPlan` | which nodes gain which token ranges, and from which sources |
+/// | `RangeStreamer` | streams the ranges that this node gains in one change |
+/// | `StreamProgress` | the progress report of a `RangeStreamer` |
+/// | `ReplicationChangeDriver` | moves data after `ALTER KEYSPACE`, by repairing all old and new replicas together |
+/// | `TableOwnership` | the token ranges that cleanup must keep |
 ///
-/// Why no acknowledged write is lost:
+/// # Bootstrap
+///
+/// The joining node drives its own bootstrap. [io.helenus.engine.cluster.MembershipChange] derives the next step from the
+/// cluster state, so a restarted node resumes. Each change of state is an entry in the metadata log.
+///
+/// 1. The node registers its tokens and becomes `JOINING`. It is now a *pending replica* of its ranges: it receives
+///    writes, while reads still go to the old replicas.
+/// 2. It waits until all live nodes have applied that entry, and then for the longest write timeout, so that no write
+///    with the old replica set is still in flight.
+/// 3. `RangeStreamer` reads the ranges page by page from the sources, compares each page with the local rows, and writes
+///    what is missing, with tombstones and original timestamps. Client writes may interleave in any order. After a restart
+///    it starts over, but does not rewrite rows that it has.
+/// 4. After an fsync the node becomes `ARRIVED`: reads go to it, and writes still go to the old replicas too.
+/// 5. When all live nodes have applied that entry, it becomes `NORMAL`. The old replicas keep their copies until cleanup.
+///
+/// Only one node joins or leaves at a time. A cluster without user tables skips steps 2 to 4.
+///
+/// # Decommission and removenode
+///
+/// These take the same steps through `LEAVING` and `DEPARTED`. The driving node, which is the leaving one or the one that
+/// runs `removenode`, polls every node that gains ranges, and its first request starts streaming there. A decommissioned
+/// node hands over its hints and batchlog entries before it is removed.
+///
+/// # Why no acknowledged write is lost
 ///
 /// - Streaming starts when all nodes write to the pending replicas and every earlier write has ended.
-/// - The number of replicas that lack a write never grows: a new replica has everything that the replica it replaces had
-///   or, if none hands over, everything that a set of replicas had that overlaps every quorum.
+/// - The number of replicas that lack a write never grows. A new replica streams from the replica that it replaces or, if
+///   there is none, from a set of replicas that overlaps every quorum.
 /// - Paxos state is streamed in the same way, before the rows of its keyspace.
-/// - A node reports that it is done only after an fsync ([io.helenus.engine.repair.SyncSession]).
+/// - A node reports completion only after an fsync ([io.helenus.engine.repair.SyncSession]).
 ///
-/// Where a source has a corrupt SSTable, the affected pages are read from the other replicas. If there is none, or a node
-/// keeps rejecting requests, streaming is *blocked*: it stops until it is requested again, and the operator's command fails.
-///
-/// A repair runs on the node that was asked for it. It compares digests of pages as long as they are the same, and pages
-/// where they are not; so it reads all rows, and sends little where little is missing. A keyspace whose replication has
-/// changed is repaired among all its old and new replicas.
+/// If a source has a corrupt SSTable, the affected pages are read from the other replicas. If there is none, or a node
+/// keeps rejecting requests, streaming is *blocked*: it stops until it is requested again. The operator's command then
+/// fails, while a bootstrap keeps retrying.
 ///
 /// # Messages
 ///
-/// `FETCH_ROWS`, integers big-endian:
+/// `FETCH_ROWS`, with big-endian integers:
 ///
-/// | part     | fields                                                                                   |
-/// |----------|------------------------------------------------------------------------------------------|
-/// | request  | u128 host id of the node that comes or goes · i64 epoch of the state that it is about    |
-/// | response | u8 1 if all is here · i64 bytes · i64 partitions written · i32 tables left · UTF-8 what   |
-/// |          | is in the way; it starts with `Streaming is blocked: ` if that needs an operator         |
+/// | part | fields |
+/// |---|---|
+/// | request | u128 host id of the joining or leaving node · i64 epoch of the cluster state to stream for |
+/// | response | u8 1 if complete · i64 bytes · i64 partitions written · i32 tables left · UTF-8 cause of a delay |
+///
+/// The cause starts with `Streaming is blocked: ` if it needs an operator.
 ///
 /// # Threads
 ///
-/// Work is done on virtual threads, which wait for answers. Everything else returns at once, on any thread.
+/// `Membership.enter` and `TopologyChangeDriver` block their caller. Decommission, removenode and streaming run on virtual
+/// threads. Everything else returns at once, on any thread.
 @NullMarked
 package io.helenus.engine.topology;
 

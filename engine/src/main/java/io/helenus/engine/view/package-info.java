@@ -1,34 +1,41 @@
-/// Materialized views: what they are told when their base tables are written to.
+/// Computes materialized view updates: the mutations of a view that result from a write to its base table. This package
+/// reads the local base table and knows nothing of commit logs or other nodes. `update` applies and sends the updates,
+/// `build` fills a new view from existing rows, and `check` compares a view with its base table.
 ///
-/// [io.helenus.engine.view.TableViews] is kept with the storage of a base table; who writes to that asks it, in the
-/// turn of the partition, and writes what it says along ([io.helenus.engine.coordinator]). Reads the base table, knows
-/// nothing of logs or nodes. Any thread.
+/// `TableViews` is attached to the base table's storage ([io.helenus.engine.storage.AttachedViews]). The write path calls it
+/// on any thread, under the partition lock.
+///
+/// | class | job |
+/// |---|---|
+/// | `TableViews`, `ViewMapping` | the views of one table, and how base rows map to the rows of one view |
+/// | `ViewChanges`, `ExistingRows` | compute the updates for new writes, and for existing rows |
+/// | `PartitionChange`, `RowChange` | a base write, by partition and by row |
+/// | `BaseRows`, `BaseRow`, `BaseKey` | read and hold stored base rows, tombstones included |
+/// | `ViewRows`, `ViewRowWriter`, `ViewWrites` | derive, encode and collect the updates |
+/// | `DecidingCell` | the base cell whose value is part of a view's key |
+/// | `StaleViewRows` | finds obsolete cells in a view row that becomes live again |
+/// | `ViewUpdateSize` | estimates the size of the updates without reading |
 ///
 /// # Why updates can be applied in any order
 ///
-/// A row of a view holds the cells and deletions of the base row as they are there: with their timestamps, expiries and
-/// all. Both tables reconcile them by the same rules. So whatever part of the changes a row of the view has been told,
-/// in whichever order and how often, it shows what the base row shows after the same part.
+/// A view row holds the base row's cells and tombstones unchanged, with their timestamps and expiry times, and both tables
+/// reconcile them by the same rules. After any subset of the updates, in any order and with duplicates, the view row
+/// therefore shows what the base row shows after the same subset of writes.
 ///
-/// What is left is whether the row is there at all. Two kinds of views differ in that
-/// ([io.helenus.engine.schema.HiddenCells]):
+/// Whether the view row is live depends on the view's primary key ([io.helenus.engine.schema.HiddenCells]):
 ///
-/// - The key has columns of the base table's key alone. Then a base row is one row of the view for ever, and that is
-///   there as long as the base row is: by its liveness, or by any cell. So the view also has the cells that it does not
-///   select, without their values.
-/// - The key has another column, too. A base row then moves through the view as that column changes. Each of its rows
-///   there keeps the cell that decided on it last: with a mark for the value if that is the one in the row's key, as
-///   a deletion or another mark if something has replaced it. The mark loses and wins against others as the cell does in the base
-///   table. A row whose cell does not have the mark is not there, whatever else it has; and what is written to a row
-///   that is there has the cell with it. When a base row comes to a row of the view, perhaps back, all that it has is
-///   written.
+/// - **Only base key columns.** A base row always maps to the same view row, which is live while the base row is, through
+///   its liveness marker or any cell. The view therefore also stores the unselected cells, without their values.
+/// - **One regular column as well.** The base row maps to another view row whenever that column changes. Each of these view
+///   rows stores the column's latest cell: as a *match marker* if the value equals the one in the view row's key, otherwise
+///   as a tombstone or another marker. Markers reconcile as the cell does in the base table. A view row without the match
+///   marker is dead whatever else it holds, and every update of a live row includes the cell. When a base row moves to a
+///   view row, or back to one, all its cells are written.
 ///
 /// The one exception deletes cells that a returning row no longer has. It depends on what this replica has seen, so
-/// [io.helenus.engine.view.StaleViewRows] restricts it to cells that are provably deleted.
+/// `StaleViewRows` restricts it to cells that are provably deleted.
 ///
-/// [io.helenus.engine.view.check.ViewCheck] compares a view with its table nevertheless, for operators who ask for it.
-///
-/// A condition of a view is about the base table's key, so that a row meets it for ever or never.
+/// A view's `WHERE` clause filters on the base table's key, so a row either always or never matches it.
 @NullMarked
 package io.helenus.engine.view;
 

@@ -151,7 +151,8 @@ final class Proposer {
         if (halted != null) {
             node.answerNow(id, proposal.undecided(halted, List.of()));
         } else if (proposals.size() == settings.proposalsMax()) {
-            String why = "%d proposals are already pending on this node".formatted(proposals.size());
+            String why =
+                    "%d proposals are already pending on this node".formatted(proposals.size());
             node.answerNow(id, proposal.undecided(why, List.of()));
         } else {
             proposals.addLast(proposal);

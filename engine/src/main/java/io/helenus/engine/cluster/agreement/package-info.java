@@ -1,48 +1,54 @@
-/// How a cluster decides what the next entry of its log is: one Paxos instance per epoch among the
-/// metadata members of the state before it, and how everybody else learns of it.
+/// Consensus on the metadata log: one Paxos instance per epoch, among the metadata members of the preceding state, and the
+/// catch-up protocol by which all other nodes learn the entries.
 ///
-/// [io.helenus.engine.cluster.agreement.Agreement] is one node's part: a state machine. Messages,
-/// ends of disk writes, proposals and ticks go in with the time that it is; effects come out, to be
-/// performed in their order. It knows no socket, thread, clock or file. One thread at a time.
+/// [io.helenus.engine.cluster.agreement.Agreement] is one node's state machine, driven by
+/// [io.helenus.engine.cluster.metadata.MetadataService] on one thread at a time. Its inputs are messages, completed disk
+/// writes, proposals and ticks, each with the current time. Its outputs are effects, to be performed in order. It uses no
+/// sockets, threads, clocks or files.
 ///
-/// **Proposing.** Whoever wants a change proposes it itself, whether it is a member or not: it is
-/// Paxos' proposer and the members are the acceptors. So the change is planned where it was asked
-/// for, against the very state that it will be applied to, and what a client is told is exact. A
-/// node tries its own proposals one after the other. For the epoch after its own it
+/// | class | job |
+/// |---|---|
+/// | `Agreement`, `AgreementEffect` | the state machine and its outputs |
+/// | `Proposer`, `Acceptor` | the two Paxos roles |
+/// | `Outcome` | the result of a proposal |
+/// | `AgreementRules` | the safety checks, which simulations override to inject bugs |
+/// | `ForkDetector`, `VoteRecovery` | handle forked logs and restored nodes |
+/// | `AgreementMessage`, `AgreementCodec` | the messages and their wire format |
+/// | `AgreementRecord`, `AgreementReplay` | the log records, and their replay at startup |
 ///
-/// 1. asks all members to promise a ballot. A majority of promises shows that its state is the
-///    latest: no later epoch can have been decided without one of them knowing;
-/// 2. takes the entry of the highest ballot that one of them has accepted, if there is any, and
-///    makes that one the cluster's; else it asks its planner for an entry. If the planner wants
-///    nothing or refuses, that is the answer, and it is one about the latest state;
-/// 3. asks all members to accept the entry. A majority of acceptances decides. It tells all nodes.
+/// **Proposing.** There is no leader. The node that wants a change is the proposer, whether or not it is a member, and the
+/// members are the acceptors. A change is thus planned against exactly the state that it will be applied to, so the
+/// client's result is exact. A node runs its proposals one at a time. For the next epoch, it:
 ///
-/// If the entry was somebody else's, it starts again with the epoch after. A rejected proposer
-/// waits for a random time that grows, then tries a higher ballot.
+/// 1. sends a prepare to all members. A majority of promises proves that its state is the latest, because one of them
+///    would know of any later decision;
+/// 2. adopts the accepted entry with the highest ballot, if there is one, and otherwise asks its planner for an entry. If
+///    the planner refuses or has nothing to change, that is the outcome;
+/// 3. asks all members to accept the entry. A majority decides it, and the proposer broadcasts the decision.
 ///
-/// **The short way.** The node that proposed the last entry, if it is a member, has the lowest ballot
-/// of the next epoch (round 0) for itself and needs no promises for it: its own acceptance is forced
-/// before anybody else hears of the entry, and it uses that ballot only while its own acceptor is
-/// blank. So a cluster of one does one forced write per change, and a node that makes many changes
-/// one round trip each.
+/// After completing another node's entry it starts again at the following epoch. A rejected proposer backs off for a
+/// random, growing time and retries with a higher ballot.
 ///
-/// **Accepting.** An acceptor takes part in the epoch after its own only: so it knows who the members
-/// are, and any change of them is safe. What it promises and accepts is forced before it answers. A
-/// ballot is a round, the proposer's host id, and a random number of that process, so no two are
-/// equal and proposers need no disk. One member alone decides by accepting.
+/// **Fast path.** If the proposer of the last entry is a member, it owns round 0 of the next epoch and skips the prepare.
+/// It fsyncs its own acceptance before it sends the entry, and uses round 0 only while its own acceptor is blank. A single
+/// node therefore needs one fsync per change, and a series of changes from one node needs one round trip each.
 ///
-/// **Exactly once.** A proposal has an id, which is in its entry. A proposer plans again for a later
-/// epoch only after it knows what became of the one before; and a state knows the ids of the latest
-/// entries, so whoever got no answer may propose again with the same id.
+/// **Accepting.** An acceptor participates only in the epoch after its own, so it always knows the members and any
+/// membership change is safe. It fsyncs promises and acceptances before it responds. A ballot consists of a round, the
+/// proposer's host id and a random number per process, so ballots are unique and proposers persist nothing. A sole member
+/// decides by accepting.
 ///
-/// **Answers.** Committed, unchanged or refused (by the planner, on the latest state); *unavailable*:
-/// certainly not in the log and never will be, with the members that did not answer; *unknown*: some
-/// member may have accepted it and a later proposer may finish it. Of a proposal that is made again the
-/// latter is all that can be said if there is no majority.
+/// **Exactly once.** Each entry contains its proposal's id. A proposer plans for a later epoch only after it has learned
+/// the result of the previous one. A state remembers the ids of the latest entries, so a caller without a result may retry
+/// with the same id.
 ///
-/// **Catching up.** Each message has its sender's epoch. Who is behind pulls: the entries that it
-/// lacks, or a snapshot of the state if the other has these no more. Deciders tell everybody, gossip
-/// carries epochs too, and now and then each node asks a random other one.
+/// **Outcomes.** A proposal is *committed*, *unchanged* or *refused* by the planner on the latest state; or *unavailable*
+/// (it is not in the log and never will be; the silent members are listed); or *unknown* (a member may have accepted it,
+/// and a later proposer may complete it). A retried proposal without a majority is always unknown.
+///
+/// **Catching up.** Each message carries its sender's epoch. A node that is behind pulls the missing entries, or a snapshot
+/// if the peer no longer has them. Besides the broadcast of decisions, gossip carries epochs, and each node periodically
+/// polls a random peer.
 ///
 /// **Forks.** Each message carries the hash of its sender's log, which chains all entries. A node that finds
 /// another hash at an epoch that it still has ignores the message, and `ForkDetector` decides which side must
@@ -51,24 +57,21 @@
 ///
 /// **Restores.** Paxos requires that an acceptor never forgets. A node whose log is from a copy therefore
 /// abstains until `VoteRecovery` has rebuilt its vote from all other members. This assumes that no attempt
-/// that the node answered before its restore is still running; attempts last seconds.
+/// that the node responded to before its restore is still running; attempts last seconds.
 ///
-/// **On disk.** Records are appended in order to one file and forced. From time to time the file is
-/// written anew, as a snapshot and what the acceptor holds. A decided entry is forced before
-/// [io.helenus.engine.cluster.agreement.AgreementEffect.Applied] says so. If an entry cannot be applied,
-/// or it is not known what a failed write has left, the node takes no part any more and says why. If
-/// nothing was written, as on a full disk, a single promise or vote is as if it had not been asked for;
-/// anything else is tried again. Proposals that this node would have to vote for fail at once, as
-/// unavailable if nobody else has heard of them; the others may decide without it. What they have
-/// decided is answered as unknown while it cannot be written here.
+/// **On disk.** Records are appended to one file in order and fsynced. The file is periodically rewritten as a snapshot
+/// plus the acceptor's state. A decided entry is durable before
+/// [io.helenus.engine.cluster.agreement.AgreementEffect.Applied] is emitted. If an entry cannot be applied, or the result of a
+/// failed write is unknown, the node stops participating and logs the reason.
 ///
-/// [io.helenus.engine.cluster.agreement.AgreementRules] are the decisions that safety rests on, so
-/// that a simulation can plant mistakes in them.
+/// If a failed write left nothing, as on a full disk, a single promise or acceptance is dropped as if never requested, and
+/// any other record is retried. Proposals that need this node's vote fail at once, as unavailable if no other node has seen
+/// them. The other members may decide without this node; it reports their decisions as unknown until it can write them.
 ///
 /// # Messages
 ///
-/// Parts are those of the package above; `ballot` is i64 round · u128 host id · i64 life. The frame
-/// around a message has length and checksum.
+/// Field types are defined in [io.helenus.engine.cluster]; `ballot` is i64 round · u128 host id · i64 process nonce. The
+/// enclosing frame has the length and checksum.
 ///
 /// | field      | bytes | meaning                                                               |
 /// |------------|------:|-----------------------------------------------------------------------|
@@ -76,9 +79,9 @@
 /// | kind       |     1 | one of the following                                                  |
 /// | cluster id |    16 | zeros while the sender knows none                                     |
 /// | sender     |    16 | its host id                                                           |
-/// | epoch      |     8 | that the sender is at, 0 if it has no state                           |
+/// | epoch      |     8 | of the sender, 0 if it has no state                                   |
 /// | hash       |    16 | of its log at that epoch, zeros if it has no state; not in version 1  |
-/// | body       |   ... | nothing may be left after it                                          |
+/// | body       |   ... | no trailing bytes allowed                                             |
 ///
 /// | kind | name     | body                                                                       |
 /// |-----:|----------|----------------------------------------------------------------------------|
@@ -89,9 +92,9 @@
 /// |    5 | REJECTED | i64 epoch · ballot · ballot promised to                                    |
 /// |    6 | DECIDED  | entry                                                                      |
 /// |    7 | PULL     | i64 epoch after which entries are wanted                                   |
-/// |    8 | ENTRIES  | list of entry, with epochs one after the other                             |
+/// |    8 | ENTRIES  | list of entry, with consecutive epochs                                     |
 /// |    9 | SNAPSHOT | bytes state                                                                |
-/// |   10 | RECOVER  | as PREPARE, which it is sent as in version 1                               |
+/// |   10 | RECOVER  | as PREPARE; sent as PREPARE in version 1                                   |
 /// |   11 | PROBE    |                                                                            |
 /// |   12 | CHECKPOINT | i64 epoch · u128 hash                                                    |
 ///

@@ -1,57 +1,52 @@
-/// The cluster's metadata in a running node: who is in the cluster, who owns what, and the schema.
+/// The cluster metadata service of a running node: it holds the current state, notifies listeners, and proposes changes.
 ///
-/// | class              | what it is                                                              |
-/// |--------------------|-------------------------------------------------------------------------|
-/// | `ClusterMetadata`  | what the rest of the node sees: the state, its changes, proposals       |
-/// | `ClusterListener`  | hears of each change                                                    |
-/// | `MetadataService`  | drives [io.helenus.engine.cluster.agreement.Agreement]: time, messages, |
-/// |                    | the file                                                                |
-/// | `FeatureLevelUpgrade` | raises the feature level when all nodes support a higher one         |
-/// | `PendingRecords`   | of the owner: what is to be forced next                                 |
-/// | `EpochWaiters`     | of the applier: who waits for an epoch                                  |
-/// | `EpochPoll`        | asks other nodes for their epoch, at the end of a DDL statement         |
-/// | `MetadataEnvironment` | what the service needs of the node                                   |
+/// | class | job |
+/// |---|---|
+/// | `ClusterMetadata` | the interface for other packages: the state, listeners and proposals |
+/// | `ClusterListener` | is notified of each change |
+/// | `MetadataService` | connects [io.helenus.engine.cluster.agreement.Agreement] to timers, messaging and the log file |
+/// | `FeatureLevelUpgrade` | raises the feature level when all nodes support a higher one |
+/// | `RestoreGuard` | keeps a restored node from voting until it has recovered its votes |
+/// | `PendingRecords` | the records for the next fsync; belongs to the owner thread |
+/// | `EpochWaiters` | the callers that wait for an epoch; belongs to the applier thread |
+/// | `EpochPoll` | waits for schema agreement at the end of a DDL statement |
+/// | `MetadataEnvironment` | the service's dependencies |
 ///
-/// # How to use it
+/// # Usage
 ///
-/// Everything that depends on members, tokens or the schema asks
-/// [io.helenus.engine.cluster.metadata.ClusterMetadata]. `current()` is the latest state that is durable
-/// here: immutable, read from a volatile field, so take it once and keep it for one piece of work. It is
-/// null only in a node that is on its way into a cluster, which serves nobody yet. A node that is alone has
-/// a state as well: its log is one with a single member.
+/// `ClusterMetadata.current()` returns the latest state that is durable on this node. It is immutable and read from a
+/// volatile field, so read it once per operation. It is null only while a new node has not yet received a state, and such a
+/// node serves no requests. A single node has a state too: its log has one member.
 ///
-/// What follows from a change belongs into a [io.helenus.engine.cluster.metadata.ClusterListener].
-/// Listeners are called in the order in which they were added, after the change is durable, one change
-/// after the other, on the thread `helenus-metadata-apply`; by then `current()` has it. They may take their
-/// time (tables are opened there), but should not wait for other nodes. A node that was behind may jump
-/// over many epochs at once: a listener compares the two states that it is given.
+/// To react to changes, add a `ClusterListener`. Listeners are called in registration order, one change at a time, after
+/// the change is durable and visible in `current()`. They may block (tables are opened there), but should not wait for
+/// other nodes. A node that catches up may skip many epochs, so a listener must compare the two states that it is given.
 ///
-/// Who wants a change proposes a planner (see [io.helenus.engine.cluster.ClusterPlans]) and gets an
-/// [io.helenus.engine.cluster.agreement.Outcome] later, on the same thread: when it is committed, all
-/// listeners of this node have heard of it. Nothing here waits, so any thread may call, event loops too.
+/// To make a change, propose a planner (see [io.helenus.engine.cluster.ClusterPlans]). The
+/// [io.helenus.engine.cluster.agreement.Outcome] is delivered on the listeners' thread, and for a committed change only after
+/// all local listeners have run. No method blocks, so event loops may call them.
 ///
 /// # Threads
 ///
-/// The owner (`helenus-metadata`, one task at a time) has the state machine and the file, and waits for
-/// the disk. What is durable goes to the applier (`helenus-metadata-apply`, likewise), so that a table that
-/// takes long to open or drop holds up no vote. Messages, timers and proposals are tasks of the owner.
+/// The *owner* (`helenus-metadata`) runs the state machine, handles messages, timers and proposals, and blocks on the log
+/// file. Durable changes pass to the *applier* (`helenus-metadata-apply`), which calls the listeners, so a table that is
+/// slow to open or drop delays no vote. Each runs one task at a time.
 ///
 /// # On disk
 ///
-/// `metadata.log`, see [io.helenus.engine.metadatalog]. What the state machine wants written at once is one
-/// record there, forced once; sole members so do one forced write for a change. If a write fails and
-/// nothing of it is on disk, the proposal fails and the log goes on; if that is not known, the node takes no
-/// part any more and says so.
+/// The file is `metadata.log`; see [io.helenus.engine.metadatalog]. Records that the state machine emits together are
+/// written as one record with one fsync, so a sole member needs one fsync per change. If a write fails and left nothing on
+/// disk, the proposal fails and the log stays usable. If its result is unknown, the node logs an error and stops
+/// participating.
 ///
-/// What follows from a change is done after it is durable, so a crash may come in between: a start does
-/// again what follows from the entries in the file, the removal of dropped tables above all. When the file
-/// is written anew while listeners are behind, the state up to which nothing is left to be done comes
-/// first in it, so that a start sees the difference.
+/// Listeners run after a change is durable, so a crash can come in between. Startup therefore repeats the side effects of
+/// the entries in the file, above all the removal of dropped tables. If the file is rewritten while listeners are behind,
+/// it begins with the last state that they have fully processed, so that startup sees the difference.
 ///
 /// # Messages
 ///
-/// `METADATA` has the messages of the agreement. `METADATA_EPOCH` asks another node to answer when it has
-/// applied an epoch; that is how the end of a DDL statement waits for the others.
+/// `METADATA` carries the consensus messages. `METADATA_EPOCH` asks a node to respond once it has applied an epoch; a DDL
+/// statement uses it to wait for schema agreement.
 @NullMarked
 package io.helenus.engine.cluster.metadata;
 

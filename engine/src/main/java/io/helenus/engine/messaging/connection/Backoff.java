@@ -2,8 +2,8 @@ package io.helenus.engine.messaging.connection;
 
 import java.util.random.RandomGenerator;
 
-/// How long to wait before the next attempt to connect: twice as long each time, of which a random half
-/// to the whole, so that a node that comes back is not met by all others at once. One thread.
+/// Exponential backoff between connection attempts. Each delay is a random 50 to 100% of the nominal one, so that peers
+/// do not all reconnect to a restarted node at once. One thread.
 final class Backoff {
     private final long minNanos;
     private final long maxNanos;

@@ -2,7 +2,7 @@ package io.helenus.engine.messaging.connection;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Bytes that may be taken up to a limit. Any thread.
+/// A limit on reserved bytes. Any thread.
 final class ByteBudget {
     private final AtomicLong used = new AtomicLong();
     private final long bytesMax;

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Messages to frames and back (layout: see the package). Stateless; any thread.
+/// Encodes and decodes message frames; [io.helenus.engine.messaging] has the layout. Stateless; any thread.
 final class Frame {
     static final int LENGTH_AT = 0;
     static final int PLAIN_AT = LENGTH_AT + Integer.BYTES;

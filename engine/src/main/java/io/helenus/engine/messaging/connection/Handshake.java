@@ -10,7 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The handshake of a connection for messages (layout: see the package). Stateless.
+/// Encodes and decodes the messaging handshake; [io.helenus.engine.messaging] has the layout. Stateless.
 final class Handshake {
     static final int NAME_BYTES_MAX = 256;
 

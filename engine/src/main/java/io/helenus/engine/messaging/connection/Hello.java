@@ -5,8 +5,8 @@ import io.netty.channel.Channel;
 import io.netty.util.AttributeKey;
 import java.nio.ByteBuffer;
 
-/// The first bytes on a connection between nodes, which say what it is for, and the answer (layout: see
-/// the package). Stateless.
+/// The first bytes of an internode connection, which select its protocol, and their response;
+/// [io.helenus.engine.messaging] has the layout. Stateless.
 public final class Hello {
     public static final int MAGIC = 0x48454c4e; // HELN
     public static final int VERSION = 1;

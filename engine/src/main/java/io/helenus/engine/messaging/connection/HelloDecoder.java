@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads what a connection wants to be, answers, and gives its place to the handlers of that. On the
+/// Reads a connection's [Hello], responds, and replaces itself with the handlers of the requested protocol. Runs on the
 /// connection's event loop.
 final class HelloDecoder extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(HelloDecoder.class);

@@ -23,8 +23,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads a connection: cuts frames, delivers messages, and stops reading while too much is not handled, or
-/// the other side does not take its answers. Those go back on the same connection. On the connection's event loop unless a method says otherwise.
+/// Reads frames from a connection, delivers their messages, and sends responses back on it. It stops reading while too
+/// many bytes are unhandled or the peer does not read its responses. Runs on the connection's event loop unless a
+/// method says otherwise.
 final class InboundConnection extends ByteToMessageDecoder implements AnswerPath {
     private static final Logger LOG = LoggerFactory.getLogger(InboundConnection.class);
 

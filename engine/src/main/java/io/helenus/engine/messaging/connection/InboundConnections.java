@@ -9,8 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The connections that other nodes have made, and those of this node, as far as they are read from. Any
-/// thread.
+/// Tracks all connections that this node reads from, whichever side opened them. Any thread.
 final class InboundConnections {
     private record Key(Endpoint from, Lane lane, int number) {}
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the greeting of who has connected, and answers it. On the connection's event loop.
+/// Reads the greeting of a connecting peer, and accepts or refuses it. Runs on the connection's event loop.
 final class InboundHandshake extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(InboundHandshake.class);
 

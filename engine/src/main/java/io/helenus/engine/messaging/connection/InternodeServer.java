@@ -19,9 +19,8 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Listens where other nodes and tools connect: `storage_port`. A connection says with a [Hello] what it
-/// is for, and goes to whoever has registered for that. Started and closed once, by one thread;
-/// connections are accepted on event loops.
+/// Listens on `storage_port`, and passes each connection to the protocol that its [Hello] names. One thread starts and
+/// closes it, once; connections are accepted on event loops.
 public final class InternodeServer implements AutoCloseable {
     private static final int KINDS = 256; // a byte says which
 

@@ -2,7 +2,7 @@ package io.helenus.engine.messaging.connection;
 
 import io.helenus.engine.messaging.Message;
 
-/// One of a peer's connections; see the package.
+/// A class of traffic with its own connections to a peer; see [io.helenus.engine.messaging].
 enum Lane {
     URGENT(0),
     SMALL(1),

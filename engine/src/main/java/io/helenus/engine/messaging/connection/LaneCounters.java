@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
-/// Counts what went over one lane of a peer, in both directions. Any thread.
+/// Counts the traffic on one lane of a peer, in both directions. Any thread.
 final class LaneCounters {
     final LongAdder attempts = new LongAdder(); // to connect
     final LongAdder connections = new LongAdder();

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Event loops by number. Any thread.
+/// The event loops, by index. Any thread.
 final class Loops {
     private final EventLoop[] loops;
     private final AtomicInteger next = new AtomicInteger();

@@ -2,7 +2,7 @@ package io.helenus.engine.messaging.connection;
 
 import java.time.Duration;
 
-/// Limits of the messages between nodes.
+/// The limits and timeouts of internode messaging.
 ///
 /// @param messageBytesMax payload of one message
 /// @param queueBytesMax what may wait, or be on its way into the socket, for one lane of one peer

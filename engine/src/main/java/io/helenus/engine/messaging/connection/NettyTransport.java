@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Messages over TCP, as the package describes. Connects by itself; connections of others are handed to
-/// [#accept] by whoever listens. Any thread.
+/// The TCP transport for internode messages. It opens outbound connections itself; the listener passes inbound ones to
+/// [#accept]. Any thread.
 public final class NettyTransport implements MessageTransport, AutoCloseable {
     /// Newest version of the frames that is spoken here.
     public static final int VERSION = MessagingVersion.CURRENT;

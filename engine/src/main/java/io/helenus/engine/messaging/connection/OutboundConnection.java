@@ -10,8 +10,8 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/// The connecting end of a connection until it is welcome: says hello and reads the answers. On the
-/// connection's event loop, which is the lane's.
+/// The connecting side of the handshake: sends the hello and greeting, and reads the replies. Runs on the lane's event
+/// loop.
 final class OutboundConnection extends ByteToMessageDecoder {
     private final OutboundLane lane;
     private final Handshake.Greeting greeting;
@@ -78,7 +78,8 @@ final class OutboundConnection extends ByteToMessageDecoder {
         }
         if (status != Hello.ACCEPTED) {
             throw new MessagingFormatException(
-                    "it does not accept internode messages (status %d, version %d)".formatted(status, version));
+                    "it does not accept internode messages (status %d, version %d)"
+                            .formatted(status, version));
         }
         accepted = true;
     }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What this node has to say to another one on one lane: a queue, and the connection that takes from it.
-/// Any thread sends; all else happens on the event loop.
+/// One outbound lane to a peer: a message queue and the connection that drains it. Any thread may send; everything else
+/// runs on the event loop.
 final class OutboundLane {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundLane.class);
     private static final long SWEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(200);

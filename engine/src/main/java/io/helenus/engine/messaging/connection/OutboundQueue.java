@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Messages that wait for a connection. All that are there when their event loop has its turn go out as
-/// one buffer, with one flush. Any thread adds; the event loop does the rest.
+/// The messages queued for one connection. The event loop writes all queued messages as one buffer, with one flush. Any
+/// thread may add messages.
 final class OutboundQueue {
     private static final Logger LOG = LoggerFactory.getLogger(OutboundQueue.class);
     private static final int BUFFER_BYTES =

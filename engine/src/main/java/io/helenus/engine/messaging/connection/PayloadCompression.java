@@ -7,7 +7,7 @@ import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
-/// LZ4 blocks of payloads. The library is loaded with the first large message. Stateless.
+/// Compresses payloads as LZ4 blocks. The library is loaded with the first large message. Stateless.
 final class PayloadCompression {
     /// No block grows more than this when it is decompressed: a larger claim is a lie.
     static final int RATIO_MAX = 255;

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Another node: its lanes and what they count. Small messages have a connection for each event loop, so
-/// that a loop writes what it sends, and reads the answer. Any thread.
+/// The lanes and counters of one remote node. The small lane has a connection per event loop, so that the same loop
+/// writes a request and reads its response. Any thread.
 final class Peer {
     private final Endpoint endpoint;
     private final Map<Lane, List<OutboundLane>> lanes = new EnumMap<>(Lane.class);

@@ -4,7 +4,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
 
-/// Event loops, and the kinds of sockets that fit them.
+/// The event loops and their matching channel types.
 ///
 /// @param loops run connections; ended by their owner, after all that uses them
 /// @param server listens

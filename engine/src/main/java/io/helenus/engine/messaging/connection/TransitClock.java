@@ -1,8 +1,7 @@
 package io.helenus.engine.messaging.connection;
 
-/// How long messages of one connection were on their way, without comparing clocks: the fastest one
-/// counts as having needed no time. Clocks that run at different speeds drift apart, so what was the
-/// fastest is held to be slower as time goes by. Belongs to the connection's event loop.
+/// Estimates the transit time of a connection's messages without synchronised clocks, relative to the fastest message
+/// seen. That baseline is relaxed over time to allow for clock drift. Belongs to the connection's event loop.
 final class TransitClock {
     /// Of two monotonic clocks: more than crystals do, and a fifth of a second in an hour.
     private static final long DRIFT_DIVISOR = 20_000;

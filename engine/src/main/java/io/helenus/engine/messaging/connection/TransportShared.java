@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What the connections of a [NettyTransport] have in common.
+/// The state that the connections of a [NettyTransport] share.
 ///
 /// @param bootstrap of connections to other nodes, without a loop and a handler
 /// @param random guarded by itself

@@ -1,5 +1,16 @@
-/// The TCP connections between nodes, on Netty: handshake, framing, queues and their budgets. The wire formats are
-/// in [io.helenus.engine.messaging]. Each connection belongs to one event loop.
+/// The TCP connections between nodes, on Netty: handshake, framing, queues and backpressure. Lanes, limits and wire formats
+/// are described in [io.helenus.engine.messaging]. Each connection belongs to one event loop; any thread may send.
+///
+/// | class | job |
+/// |---|---|
+/// | `NettyTransport`, `TransportShared` | the `MessageTransport` of a real node, and the state that its connections share |
+/// | `InternodeServer`, `HelloDecoder` | listen on `storage_port`, and dispatch each connection by its `Hello` |
+/// | `InboundHandshake`, `InboundConnection`, `InboundConnections` | accept connections and read from them |
+/// | `Peer`, `Lane`, `OutboundLane`, `OutboundQueue`, `OutboundConnection` | connect to a peer, queue messages and send them |
+/// | `Hello`, `Handshake`, `Frame`, `PayloadCompression` | the wire formats |
+/// | `MessagingOptions`, `ByteBudget`, `Backoff` | limits and reconnection delays |
+/// | `HostDirectory` | the host id to expect at an address |
+/// | `TransitClock` | estimates the time that a message spent in transit |
 @NullMarked
 package io.helenus.engine.messaging.connection;
 

@@ -4,7 +4,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.AttachedViews;
 import java.util.concurrent.CompletionStage;
 
-/// Tells views of the rows that their base tables have on this node. Any thread.
+/// Writes the view updates for the existing base rows on this node. Any thread.
 public interface BaseRowSource {
     /// Waits until those writes are in the view's table that have begun before the view was there.
     CompletionStage<?> settle(TableSchema view);

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Tells materialized views of the rows that their tables have on this node. Stateless; any thread.
+/// The [BaseRowSource] that reads this node's storage. Stateless; any thread.
 public record LocalBaseRows(StorageEngine storage, Coordinator coordinator)
         implements BaseRowSource {
     private @Nullable TableStore base(TableSchema view) {

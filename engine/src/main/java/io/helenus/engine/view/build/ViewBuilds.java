@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Builds the views of the schema that are not built yet, one after the other. Any thread.
+/// Builds the materialized views that are not built yet, one at a time. Any thread.
 public final class ViewBuilds implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ViewBuilds.class);
 

@@ -1,12 +1,16 @@
-/// Gives materialized views the rows that their tables had before them, in the background.
+/// Builds a new materialized view from the existing rows of its base table, in the background.
 ///
-/// Each node goes through the rows that it has of a base table, in order of tokens, and writes what follows from them as
-/// if they had just been written ([io.helenus.engine.view.build.BaseRowSource]). New writes reach a view from the moment on
-/// in which it is there, and what a view is told may come twice and in any order: so nobody has to wait, a build goes on
-/// after a restart where it was, and one that starts over does no harm.
+/// | class | job |
+/// |---|---|
+/// | `ViewBuilds` | runs the builds one at a time, and tracks their progress |
+/// | `BaseRowSource`, `LocalBaseRows` | write the view updates for the next local base rows |
 ///
-/// [io.helenus.engine.view.build.ViewBuilds] is told of each schema by the node, and asked by the tables and commands that
-/// show how far it is. How far it is is only kept once the view has the rows on disk.
+/// Each node scans its own base rows in token order and writes their view updates as if the rows had just been written.
+/// New writes update the view from its creation on, and view updates are idempotent and commutative. Writes therefore never
+/// wait for a build, a build resumes after a restart, and repeating one is harmless. Progress is saved only after the view
+/// rows are durable.
+///
+/// The node passes each new schema to `ViewBuilds`; system tables and admin commands read its progress. Any thread.
 @NullMarked
 package io.helenus.engine.view.build;
 

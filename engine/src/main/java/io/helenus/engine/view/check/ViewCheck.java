@@ -30,9 +30,9 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Compares a materialized view with its table, row by row, and makes it what it should be if that is wanted. It reads
-/// and writes as a client does, and waits for it: so it needs a thread of its own, and one run on one node is enough for
-/// a cluster. Rows that change meanwhile are looked at again.
+/// Compares a materialized view with its base table row by row, and optionally repairs it. It reads and writes through
+/// the coordinator, so one run on one node covers the cluster. Rows that change meanwhile are checked again. Blocks, so
+/// it needs its own thread.
 public final class ViewCheck {
     private static final int MICROS = 1_000_000;
     private static final int TOLD_MAX = 100;

@@ -11,7 +11,7 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What a reader finds of one row of a view: whether it is there, and the cells that are. Immutable.
+/// The visible content of one view row: whether it is live, and its live cells. Immutable.
 final class ViewContent {
     private final boolean isThere;
 

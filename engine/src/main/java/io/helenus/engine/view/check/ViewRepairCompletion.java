@@ -7,7 +7,7 @@ import io.helenus.engine.error.CqlException;
 import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 
-/// The end of a write that somebody waits for.
+/// Lets a view check wait for its repair write to complete.
 final class ViewRepairCompletion extends WriteCompletion {
     private final CountDownLatch isOver = new CountDownLatch(1);
     private volatile @Nullable CqlException failure;

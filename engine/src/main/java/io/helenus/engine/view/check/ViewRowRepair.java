@@ -16,8 +16,8 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Writes what makes a row of a view what it should be, whatever it is. Where it has something newer than the base row
-/// has, that is overruled: so a cell may be newer there than in the base table afterwards. Of one thread.
+/// Builds the mutation that makes a view row match its base row. It overrides view data that is newer than the base
+/// row, so a repaired cell may have a later timestamp than in the base table. One thread.
 final class ViewRowRepair {
     /// A cell with the bytes that it is read from.
     @SuppressWarnings("ArrayRecordComponent") // compared by [#isSame] only

@@ -35,11 +35,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes to tables that others follow, such as materialized views: in the turn of their partitions it is found out what
-/// follows, and all of it is written as one. After a crash both are there, or neither.
+/// Applies writes to tables that have materialized views. It computes the view updates under the partition locks and
+/// writes them in the same commit log record as the base write, so a crash keeps both or neither.
 ///
-/// These turns are not those of conditional writes and counters: whoever has one of those may write, and then waits for
-/// one of these, never the other way round. Any thread.
+/// These locks are separate from the partition locks of LWTs and counters. The lock order is fixed: a holder of one of
+/// those may wait for one of these, never the reverse. Any thread.
 public final class BaseTableWriter implements ViewMaintenance {
     private static final Logger LOG = LoggerFactory.getLogger(BaseTableWriter.class);
     private static final int MICROS = 1_000_000;
