@@ -1,6 +1,7 @@
 package io.helenus.engine.coordinator;
 
 import io.helenus.engine.batchlog.BatchlogEntry;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.replica.ReplicaWriter;
 import io.helenus.engine.replica.WriteOrigin;
@@ -172,7 +173,7 @@ public final class CursorWriter {
             TableStore store = table.engine().table(id);
             if (store != null) {
                 Completion flushed = new Completion();
-                var _ = store.flush().whenComplete((_, failure) -> flushed.end(failure));
+                Callbacks.whenComplete(store.flush(), (_, failure) -> flushed.end(failure));
                 flushed.await("The flush of " + store, FLUSH_MINUTES_MAX);
             }
         }

@@ -2,6 +2,7 @@ package io.helenus.engine.coordinator;
 
 import io.helenus.engine.batchlog.Batchlog;
 import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.hints.Hints;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.repair.DurabilityBarrier;
@@ -82,17 +83,17 @@ final class DecommissionHandover {
     }
 
     private void makeDurable() {
-        var _ =
-                barrier.syncCluster()
-                        .whenComplete((failures, unexpected) -> {
-                            if (unexpected != null) {
-                                boolean _ = end.completeExceptionally(unexpected);
-                            } else if (failures.isEmpty()) {
-                                boolean _ = end.complete(null);
-                            } else {
-                                retry(failures.getFirst());
-                            }
-                        });
+        Callbacks.whenComplete(
+                barrier.syncCluster(),
+                (failures, unexpected) -> {
+                    if (unexpected != null) {
+                        boolean _ = end.completeExceptionally(unexpected);
+                    } else if (failures.isEmpty()) {
+                        boolean _ = end.complete(null);
+                    } else {
+                        retry(failures.getFirst());
+                    }
+                });
     }
 
     private void retry(ReplicaSyncException failure) {

@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.placement.ClusterEpochs;
 import io.helenus.engine.placement.ClusterReplicas;
 import io.helenus.engine.placement.PlacementUpdater;
@@ -86,8 +87,9 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     /// so that requests wait for their timeout, and what the task throws.
     static void after(CompletionStage<?> stage, Executor executor, Runnable task) {
         Runnable logged = () -> NodeThreads.runLogged(task);
-        var _ =
-                stage.whenComplete((_, _) -> {
+        Callbacks.whenComplete(
+                stage,
+                (_, _) -> {
                     try {
                         executor.execute(logged);
                     } catch (RejectedExecutionException _) {

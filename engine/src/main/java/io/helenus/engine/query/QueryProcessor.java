@@ -7,6 +7,7 @@ import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.metrics.Counts;
@@ -505,20 +506,20 @@ public final class QueryProcessor implements RequestHandler {
         String client = request.client.remoteAddress();
         int version = request.protocolVersion;
         List<String> warnings = new ArrayList<>(request.warnings());
-        var _ =
-                schemas.apply(timed(definition.statement()), definition.keyspace())
-                        .whenComplete((applied, failure) -> {
-                            if (failure != null) {
-                                later.failed(ofDefinition(failure));
-                                return;
-                            }
-                            warnings.addAll(applied.warnings());
-                            preparation.forgetDropped(applied.change());
-                            logChange(applied.change(), client, text);
-                            ByteWriter result = new ByteWriter();
-                            writeChange(applied.change(), version, result);
-                            later.done(result.toArray(), warnings);
-                        });
+        Callbacks.whenComplete(
+                schemas.apply(timed(definition.statement()), definition.keyspace()),
+                (applied, failure) -> {
+                    if (failure != null) {
+                        later.failed(ofDefinition(failure));
+                        return;
+                    }
+                    warnings.addAll(applied.warnings());
+                    preparation.forgetDropped(applied.change());
+                    logChange(applied.change(), client, text);
+                    ByteWriter result = new ByteWriter();
+                    writeChange(applied.change(), version, result);
+                    later.done(result.toArray(), warnings);
+                });
     }
 
     /// What was written before a column is dropped is older than the drop, whatever the clock says.
@@ -563,27 +564,25 @@ public final class QueryProcessor implements RequestHandler {
 
     private void truncate(Statement.Truncate truncate, String client, Completion later) {
         long begun = wallMicros.getAsLong();
-        var _ =
-                coordinator
-                        .truncate(truncate.table())
-                        .whenComplete((_, failure) -> {
-                            if (failure == null) {
-                                LOG.info(
-                                        "TRUNCATED TABLE {} by {} in {} ms",
-                                        truncate.schema(),
-                                        client,
-                                        (wallMicros.getAsLong() - begun) / MICROS_PER_MILLI);
-                                later.done(VOID.clone(), List.of());
-                            } else {
-                                later.failed(
-                                        new CqlException(
-                                                ErrorCode.TRUNCATE_ERROR,
-                                                "Truncating %s failed: %s"
-                                                        .formatted(
-                                                                truncate.schema(),
-                                                                failure.getMessage())));
-                            }
-                        });
+        Callbacks.whenComplete(
+                coordinator.truncate(truncate.table()),
+                (_, failure) -> {
+                    if (failure == null) {
+                        LOG.info(
+                                "TRUNCATED TABLE {} by {} in {} ms",
+                                truncate.schema(),
+                                client,
+                                (wallMicros.getAsLong() - begun) / MICROS_PER_MILLI);
+                        later.done(VOID.clone(), List.of());
+                    } else {
+                        later.failed(
+                                new CqlException(
+                                        ErrorCode.TRUNCATE_ERROR,
+                                        "Truncating %s failed: %s"
+                                                .formatted(
+                                                        truncate.schema(), failure.getMessage())));
+                    }
+                });
     }
 
     private static void writeChange(

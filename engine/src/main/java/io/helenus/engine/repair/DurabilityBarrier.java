@@ -1,6 +1,7 @@
 package io.helenus.engine.repair;
 
 import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.messaging.Messenger;
@@ -203,18 +204,18 @@ public final class DurabilityBarrier {
             end.accept(null);
             return;
         }
-        var _ =
+        Callbacks.whenComplete(
                 CompletableFuture.completedStage(null)
                         .thenComposeAsync(_ -> storage.sync(), environment.queued()) // takes locks
-                        .thenCompose(
-                                _ -> environment.missed().force(environment.nanoTime().getAsLong()))
-                        .whenComplete((areHintsSynced, failure) -> {
-                            if (failure != null) {
-                                end.accept(text(failure));
-                            } else {
-                                end.accept(areHintsSynced ? null : "hints cannot be written");
-                            }
-                        });
+                        .thenCompose(_ ->
+                                environment.missed().force(environment.nanoTime().getAsLong())),
+                (areHintsSynced, failure) -> {
+                    if (failure != null) {
+                        end.accept(text(failure));
+                    } else {
+                        end.accept(areHintsSynced ? null : "hints cannot be written");
+                    }
+                });
     }
 
     private static String text(Throwable failure) {

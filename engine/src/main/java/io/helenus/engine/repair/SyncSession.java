@@ -1,6 +1,7 @@
 package io.helenus.engine.repair;
 
 import io.helenus.engine.coordinator.request.BlockingWaiter;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.repair.DurabilityBarrier.Result;
 import io.helenus.engine.repair.ReplicaSyncException.Reason;
@@ -65,8 +66,9 @@ public final class SyncSession {
         BlockingWaiter wakeup = new BlockingWaiter();
         AtomicReference<@Nullable T> result = new AtomicReference<>();
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        var _ =
-                stage.whenComplete((value, thrown) -> {
+        Callbacks.whenComplete(
+                stage,
+                (value, thrown) -> {
                     result.set(value);
                     failure.set(thrown);
                     wakeup.wake();

@@ -1,5 +1,6 @@
 package io.helenus.engine.replica;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Verb;
@@ -272,14 +273,14 @@ public final class ReplicaServer {
             request.failed(new IllegalArgumentException("There is no such table"));
             return;
         }
-        var _ =
-                writes.truncate(table)
-                        .whenComplete((_, failure) -> {
-                            if (failure == null) {
-                                request.applied();
-                            } else {
-                                request.failed(failure);
-                            }
-                        });
+        Callbacks.whenComplete(
+                writes.truncate(table),
+                (_, failure) -> {
+                    if (failure == null) {
+                        request.applied();
+                    } else {
+                        request.failed(failure);
+                    }
+                });
     }
 }

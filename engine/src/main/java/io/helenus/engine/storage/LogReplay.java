@@ -2,6 +2,7 @@ package io.helenus.engine.storage;
 
 import io.helenus.commitlog.LogPosition;
 import io.helenus.commitlog.ReplayedRecord;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.mutation.MutationFormatException;
@@ -180,15 +181,14 @@ final class LogReplay {
         flushed.acquireUninterruptibly();
         boolean begun = false;
         try {
-            var _ =
-                    engine.flushes()
-                            .flushLargest()
-                            .whenComplete((_, thrown) -> {
-                                if (thrown != null) {
-                                    flushFailed = true;
-                                }
-                                flushed.release();
-                            });
+            Callbacks.whenComplete(
+                    engine.flushes().flushLargest(),
+                    (_, thrown) -> {
+                        if (thrown != null) {
+                            flushFailed = true;
+                        }
+                        flushed.release();
+                    });
             begun = true;
         } finally {
             if (!begun) {

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.PlaceholderAddress;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.gossip.Endpoint;
 import java.util.concurrent.TimeUnit;
@@ -63,14 +64,14 @@ public final class AddressAnnouncer {
                                     + " data directories is a copy. Start only one of them")
                             .formatted(known.hostId(), registered));
         } else if (nextStep(state, now) != null && proposing.compareAndSet(false, true)) {
-            var _ =
-                    cluster.propose(latest -> nextStep(latest, now))
-                            .whenComplete((outcome, failure) -> {
-                                proposing.set(false);
-                                if (failure == null) { // else the node is shutting down
-                                    onOutcome(outcome, now.endpoint());
-                                }
-                            });
+            Callbacks.whenComplete(
+                    cluster.propose(latest -> nextStep(latest, now)),
+                    (outcome, failure) -> {
+                        proposing.set(false);
+                        if (failure == null) { // else the node is shutting down
+                            onOutcome(outcome, now.endpoint());
+                        }
+                    });
         }
     }
 

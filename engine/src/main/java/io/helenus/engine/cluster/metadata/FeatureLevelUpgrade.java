@@ -3,6 +3,7 @@ package io.helenus.engine.cluster.metadata;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -60,9 +61,8 @@ final class FeatureLevelUpgrade implements ClusterListener {
                                 node.hostId().equals(cluster.hostId())
                                         || runsAtLevel.test(node, level));
         if (allRunIt) {
-            var _ =
-                    cluster.propose(ClusterPlans.raiseFeatureLevel())
-                            .whenComplete((_, _) -> checkLater());
+            Callbacks.whenComplete(
+                    cluster.propose(ClusterPlans.raiseFeatureLevel()), (_, _) -> checkLater());
         } else {
             checkLater();
         }

@@ -3,6 +3,7 @@ package io.helenus.engine.coordinator.write;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.placement.ReplicaSet;
@@ -127,13 +128,11 @@ public final class ReplayWriter {
             end.accept(Outcome.NOT_YET);
             return;
         }
-        var _ =
-                calls.forceKept(begunNanos)
-                        .whenComplete((isForced, failure) ->
-                                end.accept(
-                                        failure == null && isForced
-                                                ? Outcome.WRITTEN
-                                                : Outcome.NOT_YET));
+        Callbacks.whenComplete(
+                calls.forceKept(begunNanos),
+                (isForced, failure) ->
+                        end.accept(
+                                failure == null && isForced ? Outcome.WRITTEN : Outcome.NOT_YET));
     }
 
     /// Puts together what has the same replicas.

@@ -2,6 +2,7 @@ package io.helenus.engine.coordinator.write;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.RequestFailure;
@@ -57,15 +58,15 @@ public final class TruncateRound implements ResponseHandler {
                         .putLong(id.getLeastSignificantBits())
                         .flip();
         others.forEach(node -> calls.truncate(node, payload, this));
-        var _ =
-                writes.truncate(table.store())
-                        .whenComplete((_, failure) -> {
-                            if (failure == null) {
-                                done();
-                            } else {
-                                boolean _ = result.completeExceptionally(failure);
-                            }
-                        });
+        Callbacks.whenComplete(
+                writes.truncate(table.store()),
+                (_, failure) -> {
+                    if (failure == null) {
+                        done();
+                    } else {
+                        boolean _ = result.completeExceptionally(failure);
+                    }
+                });
         return result;
     }
 
