@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// Names batches by when they were begun. Any thread.
+/// Generates batch ids from the time at which each batch began. Any thread.
 public final class BatchIds implements IssuedTimes {
     private final LongSupplier wallMicros;
     private volatile long owner;

@@ -29,8 +29,8 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Logged batches of other nodes, which this one keeps until they are written. If their coordinators do not say so in
-/// time it writes them itself. Any thread; nothing waits, but for [#look]'s executor.
+/// Stores the batchlog entries of this node, and replays those that their coordinators do not remove in time. Any
+/// thread; only the executor of [#look] blocks.
 public final class Batchlog {
     private static final Logger LOG = LoggerFactory.getLogger(Batchlog.class);
 
@@ -197,7 +197,8 @@ public final class Batchlog {
                 try (ReadContext context = storage.newReadContext()) {
                     replay(table, context, now);
                 } catch (RuntimeException e) {
-                    LOG.error("Logged batches cannot be read", e);
+                    LOG.error(
+                            "Batchlog replay failed to read system.batches and will be retried", e);
                     scanNanos = now + RETRY_NANOS;
                 } finally {
                     isLooking.set(false);
@@ -237,7 +238,9 @@ public final class Batchlog {
             }
         }
         if (count > 0) {
-            LOG.info("Writing {} logged batches that their coordinators have not finished", count);
+            LOG.info(
+                    "Batchlog replay: writing {} logged batches that their coordinators did not finish",
+                    count);
         }
     }
 
@@ -287,7 +290,10 @@ public final class Batchlog {
 
                     @Override
                     public void failed(Throwable failure) {
-                        LOG.debug("Logged batch {} cannot be forgotten yet", id, failure);
+                        LOG.debug(
+                                "Failed to remove batchlog entry {}; it will be retried",
+                                id,
+                                failure);
                     }
                 });
     }

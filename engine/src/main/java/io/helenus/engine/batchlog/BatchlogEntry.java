@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/// A logged batch as who keeps it has it: a row of `system.batches`. Stateless.
+/// Encodes a logged batch as a row of `system.batches`. Stateless.
 ///
 /// | column      | meaning                                                                        |
 /// |-------------|--------------------------------------------------------------------------------|
@@ -25,7 +25,7 @@ import java.util.UUID;
 /// | `mutations` | each the id of its table, 16 bytes, and a mutation                             |
 /// | `version`   | 1, of these                                                                    |
 ///
-/// Others are told by a message: u8 1 to keep it or 2 to forget it, and the mutation of the row.
+/// The batchlog message is a u8, 1 to store the entry or 2 to remove it, followed by the mutation of the row.
 public final class BatchlogEntry {
     static final byte KEEP = 1;
     static final byte FORGET = 2;

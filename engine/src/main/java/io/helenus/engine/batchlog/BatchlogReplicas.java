@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Chooses who keeps a logged batch until it is written. Stateless.
+/// Chooses the nodes that store the batchlog entry of a logged batch. Stateless.
 final class BatchlogReplicas {
     private static final int WANTED = 2;
 

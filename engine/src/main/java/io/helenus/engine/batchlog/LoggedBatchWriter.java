@@ -26,8 +26,8 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Writes logged batches to several partitions: others keep one first ([Batchlog]), then it is written, then they forget
-/// it. If this node dies in between they write it. Any thread; nothing waits.
+/// Coordinates a logged batch over several partitions: stores it in the [Batchlog] of other nodes, writes it, and
+/// removes the entries. If this node dies in between, those nodes replay the batch. Any thread; nothing blocks.
 public final class LoggedBatchWriter {
     private final ReplicaClient calls;
     private final Batchlog here;

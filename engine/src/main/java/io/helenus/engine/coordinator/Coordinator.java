@@ -59,8 +59,8 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The only way from requests to data. Decides who serves a read or takes a write, and tells clients in their words what
-/// has failed. Any thread; nothing blocks.
+/// The entry point from requests to data: routes each read and write to its protocol, and turns failures into client
+/// errors. Any thread; nothing blocks.
 public final class Coordinator {
     private final StorageEngine storage;
     private final ClientErrors failures;

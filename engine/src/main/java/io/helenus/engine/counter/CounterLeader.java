@@ -22,9 +22,9 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
-/// Adds to counters: in the turn of their partitions, what this node has counted is read, added to, and
-/// written as one ordinary mutation. All of it happens within the call if the partitions are free and memory
-/// holds what is read, else on an executor. Any thread.
+/// Applies counter increments: under the partition locks, reads this node's shards, adds to them, and writes the result
+/// as one ordinary mutation. Runs within the call if the locks are free and the shards are in memory, else on an
+/// executor. Any thread.
 public final class CounterLeader {
     /// Writes the shards that came of it.
     public interface Shards {

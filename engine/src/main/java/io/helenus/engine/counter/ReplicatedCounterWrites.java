@@ -41,8 +41,8 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Adds to counters whose rows are on several nodes. One replica of a row takes what is added into its own shard and
-/// has the others write that shard: this node if it is one, else the nearest. Any thread.
+/// Coordinates increments of replicated counters. One replica, the leader, adds the increment to its own shard and
+/// replicates that shard. The leader is this node if it is a replica, else the nearest replica. Any thread.
 public final class ReplicatedCounterWrites {
     private final ReplicaClient calls;
     private final CounterLeader counters;
@@ -119,7 +119,7 @@ public final class ReplicatedCounterWrites {
             byte[] array = resolved.array(i);
             int at = MutationReader.partitionOffset(array, resolved.offset(i), resolved.length(i));
             if (!keyspace.of(RowKeys.token(array, at)).hasSelf()) {
-                throw new IllegalStateException("The counter is on other nodes now");
+                throw new IllegalStateException("This node is no longer a replica of the counter");
             }
         }
     }

@@ -61,12 +61,15 @@ final class HintFiles {
     }
 
     static void setAside(StorageFiles files, HintFile file, DamagedHintsException why) {
-        LOG.error("{}. Its hints are lost, it is kept as {}", why.getMessage(), file.damaged());
+        LOG.error(
+                "{}. The file's hints are lost; renaming it to {}",
+                why.getMessage(),
+                file.damaged());
         try {
             files.move(file.path, file.damaged());
             files.delete(file.progress());
         } catch (IOException e) {
-            LOG.warn("{} cannot be renamed: {}", file.path, e.toString());
+            LOG.warn("Failed to rename damaged hint file {}: {}", file.path, e.toString());
         }
     }
 

@@ -45,7 +45,7 @@ final class HintFormat {
     static HintFormat of(ByteBuffer header, UUID host, String name) throws DamagedHintsException {
         boolean isEmpty = header.remaining() < HEADER_BYTES;
         if (isEmpty || header.getInt(0) != MAGIC) {
-            throw new DamagedHintsException(name + " does not begin as a file of hints", isEmpty);
+            throw new DamagedHintsException(name + " has no valid hint file header", isEmpty);
         }
         CRC32C sum = new CRC32C();
         sum.update(header.array(), header.arrayOffset(), CRC_AT);

@@ -170,7 +170,7 @@ final class HintLog {
         long usable = files.usableBytes(options.directory());
         if (usable < options.roomBytesMin()) {
             throw new IOException(
-                    "%d bytes are free, hints leave %d to others"
+                    "%d bytes are free, and min_free_space_per_drive reserves %d"
                             .formatted(usable, options.roomBytesMin()));
         }
     }
@@ -260,7 +260,7 @@ final class HintLog {
             files.delete(file.progress());
         } catch (IOException e) {
             LOG.warn(
-                    "{} cannot be deleted, its hints are delivered again after a restart: {}",
+                    "Failed to delete hint file {}; its hints will be replayed again after a restart: {}",
                     file.path,
                     e.toString());
         }
@@ -279,11 +279,14 @@ final class HintLog {
                     HintFiles.explore(files, file, host);
                 }
             } catch (IOException e) {
-                LOG.warn("{} cannot be read now: {}", file.path, e.toString());
+                LOG.warn("Failed to read hint file {}: {}", file.path, e.toString());
                 continue;
             }
             if (file.expiresAtSeconds <= nowSeconds) {
-                LOG.info("The {} hints in {} are too old, it is deleted", file.hints, file.path);
+                LOG.info(
+                        "All {} hints in {} have expired; deleting the file",
+                        file.hints,
+                        file.path);
                 counts.expired.add(file.hints);
                 delete(file);
             }

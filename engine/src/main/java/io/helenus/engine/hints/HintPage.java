@@ -49,7 +49,7 @@ final class HintPage {
             try {
                 delivery.deliver(host, hint.payload(), hint.madeMillis(), answers);
             } catch (RuntimeException e) {
-                LOG.error("Hints cannot be sent to {}", host, e);
+                LOG.error("Failed to send hints to host {}", host, e);
                 answers.notNow();
             }
         }

@@ -143,15 +143,18 @@ final class HintReader implements Closeable {
                 position = at;
                 counts.damagedBytes.add(at - from);
                 LOG.error(
-                        "{} is damaged from byte {} on: the hints in {} bytes are lost, the next one is"
-                                + " readable",
+                        "Hint file {} is damaged at offset {}: {} bytes of hints are lost; continuing"
+                                + " at the next valid hint",
                         file.path(),
                         from,
                         at - from);
                 return true;
             }
         }
-        LOG.info("{} ends with {} bytes of a hint that was not finished", file.path(), size - from);
+        LOG.info(
+                "Hint file {} ends with an incomplete hint of {} bytes; skipping it",
+                file.path(),
+                size - from);
         position = size;
         return false;
     }

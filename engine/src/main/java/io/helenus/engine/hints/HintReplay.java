@@ -89,10 +89,13 @@ final class HintReplay {
                     context.delivery(),
                     () -> context.later().run(0, () -> answered(page, began)));
         } catch (IOException e) {
-            LOG.error("The hints for {} cannot be read now: {}", host.host, e.toString());
+            LOG.error(
+                    "Hint replay to host {} failed to read a file and will be retried: {}",
+                    host.host,
+                    e.toString());
             finish(false);
         } catch (RuntimeException e) {
-            LOG.error("The hints for {} cannot be delivered now", host.host, e);
+            LOG.error("Hint replay to host {} failed and will be retried", host.host, e);
             finish(false);
         }
     }
@@ -143,7 +146,10 @@ final class HintReplay {
             open.seek(Math.max(open.position(), made.position()));
             return made;
         } catch (IOException e) {
-            LOG.warn("{} cannot be used: {}", of.progress(), e.toString());
+            LOG.warn(
+                    "Failed to open hint progress file {}; replaying from the start: {}",
+                    of.progress(),
+                    e.toString());
             return null;
         }
     }
@@ -174,7 +180,7 @@ final class HintReplay {
         int refused = page.refused(done);
         if (done == 0 && page.isAnyTaken() && ++host.firstLeft >= FIRST_LEFT_MAX) {
             LOG.error(
-                    "{} has not taken one hint in {} attempts, but those after it: it is given up",
+                    "Dropping a hint that host {} failed to acknowledge in {} attempts, while it acknowledged later hints",
                     host.host,
                     host.firstLeft);
             done = 1;
@@ -186,7 +192,11 @@ final class HintReplay {
         context.counts().refused.add(refused);
         String refusal = page.refusal();
         if (refusal != null && context.limiter().permits("refused " + host.host)) {
-            LOG.warn("{} hints are refused by {} for good: {}", refused, host.host, refusal);
+            LOG.warn(
+                    "Dropping {} hints that host {} permanently refused: {}",
+                    refused,
+                    host.host,
+                    refusal);
         }
         HintReader open = reader;
         if (isCancelled || open == null) {
@@ -211,7 +221,7 @@ final class HintReplay {
             try {
                 open.save(position);
             } catch (IOException e) {
-                LOG.debug("How far {} has its hints is not noted", host.host, e);
+                LOG.debug("Failed to save the hint replay position for host {}", host.host, e);
             }
         }
     }
@@ -223,7 +233,7 @@ final class HintReplay {
                     "Delivered {} hints to {}{}",
                     delivered,
                     host.host,
-                    host.log.isEmpty() ? "" : ", others are left");
+                    host.log.isEmpty() ? "" : "; more are pending");
         }
         end.ended(all);
     }
@@ -238,7 +248,7 @@ final class HintReplay {
                 noted) {
             // both
         } catch (IOException e) {
-            LOG.debug("A file of hints does not close", e);
+            LOG.debug("Failed to close a hint file", e);
         }
     }
 }

@@ -306,7 +306,7 @@ public final class Hints {
                             hosts.remove(host.host);
                         } else if (!host.isPlanned && host.replay == null) {
                             LOG.info(
-                                    "{} is not in the cluster any more, {} bytes of hints for it go to those who have its rows",
+                                    "Host {} has left the cluster; replaying its {} bytes of hints to the current replicas",
                                     host.host,
                                     left.bytes());
                             plan(host, RETURN_NANOS);
@@ -367,7 +367,7 @@ public final class Hints {
                             work.run();
                             done.complete(null);
                         } catch (RuntimeException e) {
-                            LOG.error("Hints failed", e);
+                            LOG.error("A hinted handoff task failed", e);
                             done.completeExceptionally(e);
                         }
                     });

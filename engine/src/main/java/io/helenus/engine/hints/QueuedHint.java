@@ -33,7 +33,7 @@ final class QueuedHint {
             try {
                 listener.written(kept);
             } catch (RuntimeException e) {
-                LOG.error("Whoever wants to know of a hint fails", e);
+                LOG.error("The callback of a stored hint failed", e);
             }
         }
     }

@@ -1,6 +1,6 @@
 package io.helenus.engine.placement;
 
-/// How far this node has followed what the cluster agreed on: schema and nodes. Any thread.
+/// The epoch of the cluster metadata (schema and membership) that this node has reached. Any thread.
 public interface ClusterEpochs {
     /// Of a node that has nobody to agree with.
     ClusterEpochs NONE =

@@ -20,8 +20,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Where the rows of all keyspaces are, as the cluster changes: the way to find the replicas of a key. Told of
-/// changes by whoever follows the cluster's state and gossip. Any thread.
+/// The replica placement of all keyspaces, updated as the cluster metadata and gossip change. Any thread.
 public final class ClusterReplicas {
     private static final long MIX = 0x9e3779b97f4a7c15L;
 

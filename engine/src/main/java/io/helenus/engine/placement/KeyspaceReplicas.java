@@ -6,8 +6,8 @@ import io.helenus.engine.error.CqlException.Unavailable;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes have the rows of a keyspace, and whether those that are up suffice for a consistency level. Statements
-/// keep it, and what it says changes with the cluster and the keyspace. Any thread.
+/// Finds the replicas of a keyspace's tokens, and checks that enough are up for a consistency level. Statements hold on
+/// to it; it follows changes of the cluster and the keyspace. Any thread.
 public final class KeyspaceReplicas {
     /// Says why the tables of keyspaces are not served at all, as long as they are not. Any thread.
     @FunctionalInterface

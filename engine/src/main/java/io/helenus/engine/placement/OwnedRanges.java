@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 
-/// Which ranges a node has, or is about to have. Stateless.
+/// Computes the token ranges of which a node is a natural or pending replica. Stateless.
 public final class OwnedRanges {
     private static final TokenRange ALL = new TokenRange(Long.MIN_VALUE, Long.MAX_VALUE);
 

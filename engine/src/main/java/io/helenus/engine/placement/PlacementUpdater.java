@@ -6,7 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Tells requests where rows are by what the cluster has agreed on, and which requests are served at all. Any thread.
+/// Applies the cluster metadata to the replica placement, and tracks the oldest epoch whose requests are served. Any
+/// thread.
 public final class PlacementUpdater {
     private final ClusterReplicas replicas;
     private @Nullable ClusterState layout; // the first with its layout; guarded by this

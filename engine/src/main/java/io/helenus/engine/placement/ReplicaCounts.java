@@ -4,7 +4,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.schema.ReplicationParams;
 import java.util.Map;
 
-/// How many replicas each consistency level wants, where rows are replicated in one way. Immutable.
+/// The number of replicas that each consistency level requires under one replication setting. Immutable.
 final class ReplicaCounts {
     private final ReplicationParams params;
     private final String localDatacenter;

@@ -9,8 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Which nodes have the rows of all keyspaces that are replicated in the same way, as of one state of the cluster, and how
-/// many of them requests need. Immutable.
+/// The replicas and replica counts of all keyspaces with the same replication, at one cluster state. Immutable.
 public final class ReplicaLayout {
     private static final Placement NOWHERE =
             Placement.of(Ring.EMPTY, new ReplicationStrategy.Simple(0));

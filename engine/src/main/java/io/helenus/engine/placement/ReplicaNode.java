@@ -3,7 +3,7 @@ package io.helenus.engine.placement;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 
-/// A node as requests see it. One object for as long as the node is in the cluster; any thread.
+/// A node as a target of requests. The same object is used for as long as the node is in the cluster. Any thread.
 public final class ReplicaNode {
     /// A node that was slow is asked again after so long.
     private static final long REMEMBERED_NANOS = 10_000_000_000L;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Who has the keys of a range, the nearest first. Immutable, but for which of them are up.
+/// The natural and pending replicas of a token range, nearest first. Immutable, apart from the liveness of its nodes.
 public final class ReplicaSet {
     public static final ReplicaSet NONE = new ReplicaSet(List.of(), List.of(), List.of());
 

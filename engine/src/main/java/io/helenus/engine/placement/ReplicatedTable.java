@@ -6,8 +6,7 @@ import io.helenus.engine.schema.options.ReadRepair;
 import io.helenus.engine.storage.TableStore;
 import java.util.UUID;
 
-/// A stored table as requests see it: which one it is, and whether it is served. Where its rows lie is known only
-/// here. Immutable; made when a statement is bound.
+/// A stored table with its replica placement, as requests use it. Immutable; created when a statement is bound.
 public final class ReplicatedTable {
     private final TableStore store;
     private final KeyspaceReplicas replicas;

@@ -2,11 +2,11 @@ package io.helenus.engine.placement;
 
 import java.time.Duration;
 
-/// How long a request waits for other nodes, by what it is.
+/// How long each kind of request waits for other nodes.
 ///
-/// @param read of partitions that are named
-/// @param range of others
-/// @param conditional for taking part in the decision on a conditional write
+/// @param read for reads by partition key
+/// @param range for range scans
+/// @param conditional for the Paxos rounds of an LWT
 public record RequestTimeouts(
         Duration read,
         Duration range,

@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Who takes a write for replicas that are down, in keyspaces with a sloppy quorum: for each the next node of the ring
-/// that is up, in the same data centre. It keeps the write as a hint and gives it to the replica when that is back.
-/// Chosen for one write.
+/// The nodes that accept one write on behalf of replicas that are down, in a keyspace with a sloppy quorum. A replica's
+/// substitute is the next live node on the ring in the same data centre. It stores the write as a hint.
 public final class SloppyQuorumSubstitutes {
     public static final SloppyQuorumSubstitutes NONE = new SloppyQuorumSubstitutes();
 

@@ -4,7 +4,7 @@ import io.helenus.engine.metrics.Distribution;
 import io.helenus.engine.schema.options.SpeculativeRetry;
 import java.util.concurrent.TimeUnit;
 
-/// After how long without enough answers a read asks one more replica, by the table option `speculative_retry`.
+/// The delay after which a read is sent to one more replica, from the table option `speculative_retry`.
 public final class SpeculativeRetryDelay {
     /// The read asks nobody else.
     public static final long NEVER = Long.MAX_VALUE;

@@ -6,10 +6,10 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/// What a node's shards of counters are marked with. Clocks are strictly increasing for the whole node: a shard that
-/// begins anew after a deletion is later than the deleted one, which may still be met. They are never less than the
-/// time: so a node that has lost the end of its log, while others have seen what was in it, does not use one again.
-/// A shard that a wrong clock has left in the future is continued by itself, without advancing the others. Any thread.
+/// Generates the clock values of this node's counter shards. They increase strictly across the node, so a shard that
+/// restarts after a deletion supersedes the deleted one, which may still exist. They are never below the wall clock, so
+/// a node that lost the end of its commit log does not reuse a value that other nodes have seen. A shard that a wrong
+/// clock has left in the future continues from its own value, without advancing the others. Any thread.
 public final class CounterClock implements IssuedTimes {
     final long nodeHigh;
     final long nodeLow;

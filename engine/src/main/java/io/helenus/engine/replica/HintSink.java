@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps writes for replicas that did not take them, until they are back. Any thread; does not wait.
+/// Stores hints for replicas that missed a write. Any thread; does not block.
 @FunctionalInterface
 public interface HintSink {
     /// Of a node that has no others.

@@ -24,9 +24,9 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Makes shards of this node out of additions to counters: reads what it has counted so far and adds to
-/// that. Whatever else the mutations do is taken over. Reused, allocation-free for a mutation of one row;
-/// one thread. Whoever calls holds the turn of the partitions.
+/// Turns counter increments into shards of this node: reads the current shard and adds the increment. The rest of each
+/// mutation is copied. Reused, and allocation-free for a mutation of one row; one thread. The caller holds the
+/// partition locks.
 public final class IncrementResolver {
     /// A row that an earlier part of the same batch has written.
     private record WrittenRow(TableStore table, ByteBuffer key) {}

@@ -7,9 +7,8 @@ import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Writes that depend on what is there: two of them to the same partition come one after the other, from the read to
-/// the end of the write. Who has to wait is called when his turn has come; no thread waits. Partitions share queues by
-/// their tokens. Any thread.
+/// Serializes read-before-write operations on a partition, from the read to the end of the write. A waiter is called
+/// back when it gets the lock; no thread blocks. Locks are striped by token. Any thread.
 public final class PartitionLocks {
     private static final int QUEUES = 1024;
 

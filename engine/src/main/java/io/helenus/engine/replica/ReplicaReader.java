@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/// Answers questions about this node's own rows. Any thread.
+/// Serves read requests from this node's storage. Any thread.
 public final class ReplicaReader {
     /// Hears an answer, on the thread that asked or on one that may wait for a disk.
     public interface Asker {
@@ -83,7 +83,7 @@ public final class ReplicaReader {
         Trace trace = Trace.current();
         Runnable again = () -> askWithDisk(question, asker);
         if (trace != null) {
-            trace.add("Reading again where the disk may be waited for");
+            trace.add("Block cache miss: restarting the read on a reader thread");
         }
         try {
             readers.execute(trace == null ? again : () -> trace.run(again));

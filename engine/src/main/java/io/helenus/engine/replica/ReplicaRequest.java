@@ -120,7 +120,7 @@ public final class ReplicaRequest extends ReplicaTask
             messenger.respond(from, message, answer);
             return;
         }
-        trace.add("Answering /" + from);
+        trace.add("Sending response to /" + from);
         messenger.respond(from, message, TraceEvents.encode(trace, answer));
     }
 

@@ -33,8 +33,8 @@
 /// the budget. Gossip and the metadata log bypass admission. The coordinator resends a rejected write while its client
 /// waits, and otherwise stores a hint.
 ///
-/// A request fails if its epoch predates a completed range movement, because its coordinator may have chosen the wrong
-/// replicas.
+/// A request fails if its epoch is more than one placement change behind, because its coordinator may have chosen
+/// former replicas.
 @NullMarked
 package io.helenus.engine.replica;
 

@@ -7,11 +7,12 @@ import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Rows that replicas were asked for by a read that no thread waits for: it is tried again when they have answered.
-/// Most reads find all they need then. Others (replicas disagree, or have more to say) throw, and begin anew on a
-/// thread of their own.
+/// A replicated read that no thread waits for: the request runs again when the replicas have responded.
 ///
-/// Answers come on any thread. One thread at a time reads the rows, after the answers.
+/// That completes most reads. If the replicas disagree or have more data, the read throws and restarts on a virtual
+/// thread.
+///
+/// Responses arrive on any thread. Afterwards one thread at a time reads the rows.
 public final class AsyncRead implements ResponseWaiter {
     private final ReadCommand command;
     private final ReplicaReadMerger rows;

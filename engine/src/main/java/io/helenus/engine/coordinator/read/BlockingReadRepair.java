@@ -14,8 +14,8 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes the rows that a read found missing on some replicas, and waits for the acknowledgements before the read returns.
-/// Runs on the thread of the read.
+/// Performs read repair: writes the rows that a read found missing on some replicas, and waits for the acknowledgements
+/// before the read returns. Runs on the thread of the read.
 ///
 /// @param level of the read
 record BlockingReadRepair(
@@ -52,7 +52,10 @@ record BlockingReadRepair(
                     "did not take rows of %s that it lacked: %s"
                             .formatted(table.store().name(), each.reason());
             if (calls.mayLog(each.replica() + " " + table.id())) {
-                LOG.warn("A read fails, as {} {}", each.replica(), text);
+                LOG.warn(
+                        "Read repair failed, so the read fails: replica {} {}",
+                        each.replica(),
+                        text);
             }
             if (each.isRefusal()) {
                 refusals.put(each.replica(), new IllegalStateException("it " + text));

@@ -3,9 +3,9 @@ package io.helenus.engine.coordinator.read;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 
-/// How many ranges of the ring a scan asks for at a time: as many as are likely to hold the rows that are wanted, if
-/// memory holds the answers well. At first this node's own share of the table tells, then what has been read. Ranges of
-/// the same replicas are in one message, so many of them cost little. One thread.
+/// Chooses how many token ranges a scan requests at a time: as many as are likely to hold the wanted rows, within a
+/// memory limit. The first estimate comes from this node's share of the table, later ones from the rows read so far.
+/// Ranges with the same replicas share a message, so additional ranges are cheap. One thread.
 final class RangeReadAhead {
     static final int RANGES_MAX = 1_024;
     static final long BYTES_MAX = 4 << 20;

@@ -10,13 +10,13 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a read looks at, said as a whole before it looks at anything. One of
+/// The complete description of a read, built before the read starts. It selects one of:
 ///
 /// - a single row, by its key;
-/// - ranges of positions, the same ones in each of some partitions;
-/// - a range of keys over the whole table.
+/// - the same ranges of positions in each of several partitions;
+/// - a range of keys across the table.
 ///
-/// Filled anew for each read by the thread that owns it, and not changed until that read has ended.
+/// The owning thread refills it for each read, and does not change it until that read has ended.
 public final class ReadCommand {
     public enum Kind {
         ROW,

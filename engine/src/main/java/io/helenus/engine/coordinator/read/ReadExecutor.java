@@ -20,7 +20,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
 
-/// What one thread reads with, kept from one read to the next.
+/// Executes read commands, locally or on the replicas. Belongs to one thread, which reuses it from read to read.
 public final class ReadExecutor implements AutoCloseable {
     private static final byte[] STATICS_START = {RowKeys.POSITION_STATIC};
     private static final byte[] STATICS_END = {RowKeys.POSITION_STATIC + 1};

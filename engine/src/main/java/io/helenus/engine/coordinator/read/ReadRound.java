@@ -28,9 +28,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One question to the replicas of some ranges: as many are asked as the consistency level wants, the nearest
-/// first, and another one for each that fails, and once if answers are late. The thread of the request begins it and
-/// waits; answers come on any thread.
+/// Sends one read request to as many replicas as the consistency level requires, nearest first. It replaces each
+/// replica that fails, and adds one by speculative retry. The thread of the request starts it; responses arrive on any
+/// thread.
 public final class ReadRound implements SpeculativeRetryTimer.Question {
     /// What came.
     ///
@@ -174,7 +174,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
             boolean _ = askNext(null, now);
             return;
         }
-        trace.add("Answers are late: asking one more replica");
+        trace.add("Speculative retry: reading from one more replica");
         trace.run(() -> {
             boolean _ = askNext(null, now);
         });

@@ -23,9 +23,9 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Tells replicas what they lacked, in steps: most often in one, but a partition that is too much for one record of a
-/// commit log goes in parts ([MutationSplitter]), and messages may overtake each other. The thread of the request begins each
-/// step and waits for it.
+/// Sends repair mutations to replicas, usually in one step. A partition that exceeds a commit log record is split
+/// ([MutationSplitter]) and sent in several steps, because messages may overtake each other. The thread of the request
+/// starts each step and waits for it.
 public final class RepairRound {
     /// A message of several partitions has at most so many bytes.
     private static final int MESSAGE_BYTES = 128 << 10;

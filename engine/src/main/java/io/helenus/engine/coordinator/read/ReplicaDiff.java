@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Finds what a replica lacks that others have answered. What comes of a merge is compared with what each has
-/// said, so that a read that follows finds it wherever it asks. For one thread.
+/// Computes the mutations that each replica is missing, by comparing its response with the merge of all responses. One
+/// thread.
 public final class ReplicaDiff {
     /// What one replica has to be told of one partition.
     public record Missing(ReplicaNode replica, ByteWriter mutation) {}

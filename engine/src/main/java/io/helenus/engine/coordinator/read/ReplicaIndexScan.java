@@ -22,11 +22,11 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a scan that an index finds, as several replicas have them. First the replicas say where their parts of
-/// the indexes name something, then all are asked for the rows at all of these places: one whose row has changed, and
-/// which does not name it any more, has its say, too. A row may meet one condition by what one replica has, and another by
-/// what another has: so what all say of one condition is put together before it is compared with the others. Both
-/// steps read ahead over as many segments of the ring as the page is likely to need ([GroupedReads]). One thread, which waits.
+/// Runs an index query across replicas, in two steps. First the replicas return the positions that their indexes match.
+/// Then the coordinator reads the rows at all these positions from all those replicas, so a replica whose newer row no
+/// longer matches takes part too. A row may match one condition on one replica and another condition on another, so the
+/// matches of each condition are united before the conditions are intersected. Both steps read ahead over as many ring
+/// segments as the page is likely to need ([GroupedReads]). One thread, which blocks.
 final class ReplicaIndexScan implements RowCursor {
     /// Sends requests to as many replicas as the consistency level needs. The suppliers wait for the responses.
     interface Rounds {

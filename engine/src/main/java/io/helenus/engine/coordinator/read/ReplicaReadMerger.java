@@ -25,13 +25,13 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a command as the replicas together have them. What is read of the command is asked for in rounds,
-/// ahead of the reader, for several ranges at a time; whoever reads waits for them, on the virtual thread of the
-/// request.
+/// Merges the responses of several replicas to one read command, and triggers read repair where they differ. It
+/// requests the data in rounds, ahead of the reader and several ranges at a time. The reader blocks on the request's
+/// virtual thread, unless it is an [AsyncRead].
 ///
-/// Each replica may end its answer where it likes. What all of them have answered is merged; behind it they
-/// are asked again. So a row that is deleted on one replica and missing from a page of another is never taken for
-/// one that is there, and a page is never short because some rows of it were deleted.
+/// A replica may end its response early. Only the keys that all responses cover are merged, and the rest is requested
+/// again. So a row whose tombstone is beyond the end of one response never appears live, and deleted rows never make a
+/// page short.
 public final class ReplicaReadMerger implements RowAccess {
     private static final int ANSWER_BYTES_MIN = 256 << 10;
     private static final int ANSWER_BYTES_MAX = 4 << 20;

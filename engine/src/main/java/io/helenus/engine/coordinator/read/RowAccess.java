@@ -2,8 +2,8 @@ package io.helenus.engine.coordinator.read;
 
 import io.helenus.sstable.model.RowCursor;
 
-/// The stored rows that a [ReadCommand] names, as they are at one moment: pinned for a request, released by closing.
-/// One thread. A cursor is closed by the caller before the next one is opened.
+/// A snapshot of the rows that a [ReadCommand] selects, pinned until it is closed. One thread. The caller closes each
+/// cursor before it opens the next.
 public interface RowAccess extends AutoCloseable {
     /// Finds the row of a command of one row, merged and with deletions applied.
     ///

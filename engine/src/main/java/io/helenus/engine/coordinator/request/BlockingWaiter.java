@@ -3,8 +3,8 @@ package io.helenus.engine.coordinator.request;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/// Has the thread of a request wait for its replicas. Such a thread is a virtual one: a wait costs no more than
-/// what the request holds.
+/// Parks the thread of a request until its replicas respond. The thread is virtual, so a wait costs only the memory
+/// that the request holds.
 public final class BlockingWaiter implements ResponseWaiter {
     private final Thread waiting = Thread.currentThread();
 

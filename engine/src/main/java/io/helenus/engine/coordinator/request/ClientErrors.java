@@ -14,9 +14,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What clients are told when replicas could not read or write, or did not say so in time. Where this node is the
-/// only one it has one failure, its own, for an unknown reason, as the protocol has none for a disk; the text says
-/// more. Immutable.
+/// Builds the errors that clients get when replicas fail or time out. A failure of the only replica is reported with
+/// the reason `UNKNOWN`, as the protocol has no code for a disk error; the message gives the cause. Immutable.
 public final class ClientErrors {
     private static final int UNKNOWN = 0;
 
@@ -48,8 +47,8 @@ public final class ClientErrors {
     public CqlException ofRead(RuntimeException failure, ConsistencyLevel consistency) {
         String text =
                 failure instanceof CorruptSSTableException
-                        ? "the data that was asked for is damaged: "
-                        : "the data that was asked for cannot be read: ";
+                        ? "the requested data is damaged: "
+                        : "the requested data cannot be read: ";
         return of(ErrorCode.READ_FAILURE, consistency, "", text + failure.getMessage());
     }
 

@@ -16,21 +16,21 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What a coordinator works with beside storage.
+/// The dependencies of a coordinator, apart from storage.
 ///
-/// @param self where other nodes reach this one: clients whose requests fail are told
+/// @param self this node's internode address, which failure responses name
 /// @param hostId of this node
 /// @param clock the wall clock
 /// @param nanoTime monotonic
-/// @param timer wakes requests that wait for others only so long
+/// @param timer schedules timeouts and retries
 /// @param random for any thread
-/// @param replicas where the rows of keyspaces are
+/// @param replicas the replica placement of all keyspaces
 /// @param tables by id; null for one that this node does not have
-/// @param epochs how far this node has followed the cluster
-/// @param missed keeps writes for replicas that are away
+/// @param epochs the metadata epoch that this node has reached
+/// @param missed stores hints
 /// @param queued runs writes that had to wait for others; it may wait for disks and other
 ///     nodes
-/// @param readers runs what others ask for where that has to wait for a disk
+/// @param readers runs replica reads that need the disk
 public record CoordinatorEnvironment(
         InetSocketAddress self,
         UUID hostId,

@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// How this node asks others, and itself, to read and write. Any thread.
+/// Sends read and write requests to remote replicas and to the local one. Any thread.
 public final class ReplicaClient {
     private static final int MICROS = 1_000_000;
     private static final int MICROS_PER_MILLI = 1_000;
@@ -80,7 +80,7 @@ public final class ReplicaClient {
     private Messenger messenger() {
         Messenger present = messenger;
         if (present == null) {
-            throw new IllegalStateException("The node has not met others yet");
+            throw new IllegalStateException("Internode messaging has not started yet");
         }
         return present;
     }
@@ -214,7 +214,9 @@ public final class ReplicaClient {
             messenger().requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);
             return;
         }
-        trace.add("Sending WRITE to /%s by way of the first".formatted(to));
+        trace.add(
+                "Sending WRITE to /%s through a forwarding replica in its data centre"
+                        .formatted(to));
         messenger()
                 .requestByWayOfFirst(
                         to,

@@ -2,7 +2,7 @@ package io.helenus.engine.coordinator.request;
 
 import java.util.function.BooleanSupplier;
 
-/// Who waits for answers of replicas.
+/// The way in which a request waits for the responses of replicas.
 public interface ResponseWaiter {
     /// Something has come. Any thread.
     void wake();

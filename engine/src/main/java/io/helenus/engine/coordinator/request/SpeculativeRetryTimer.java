@@ -8,8 +8,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Tells requests that their answers are late. Most are answered long before: where an event loop asks, it cancels its timer
-/// then, and no thread is woken. Of all others there is a queue, and a timer for the earliest of them. Any thread.
+/// Notifies requests whose responses are overdue. Most responses arrive long before that: a request on an event loop
+/// then cancels its timer, and no thread is woken. All other requests share a queue, with one timer for the earliest.
+/// Any thread.
 public final class SpeculativeRetryTimer {
     private static final long SWEEP_NANOS_MIN = 500_000;
 

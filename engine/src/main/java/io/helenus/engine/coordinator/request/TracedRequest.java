@@ -9,7 +9,8 @@ import io.helenus.engine.tracing.TraceEvents;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 
-/// A request to other nodes that is traced: they get it as a [Verb#TRACED], and answer with what they did.
+/// A traced request to other nodes. It is sent as a [Verb#TRACED], and the response includes the replica's trace
+/// events.
 ///
 /// @param askedNanos since the trace began
 record TracedRequest(Trace trace, Verb verb, long askedNanos, ResponseHandler handler)
@@ -33,7 +34,7 @@ record TracedRequest(Trace trace, Verb verb, long askedNanos, ResponseHandler ha
             return;
         }
         trace.add(from, askedNanos, answer);
-        trace.add("%s answer received from /%s".formatted(verb, from));
+        trace.add("%s response received from /%s".formatted(verb, from));
         Message plain =
                 new Message(
                         verb,

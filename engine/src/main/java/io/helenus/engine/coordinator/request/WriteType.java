@@ -1,6 +1,6 @@
 package io.helenus.engine.coordinator.request;
 
-/// What kind of write has failed, as the protocol names it to clients.
+/// The kind of write that failed, as the native protocol names it to clients.
 public enum WriteType {
     /// To one partition.
     SIMPLE,

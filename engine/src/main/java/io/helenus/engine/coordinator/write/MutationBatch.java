@@ -7,7 +7,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Mutations of several tables or partitions, of which after a crash all are there or none. Reused; one thread. Borrows
+/// Mutations of several tables or partitions that survive a crash together or not at all. Reused; one thread. Borrows
 /// the bytes until the write call returns.
 public final class MutationBatch {
     private final WriteBatch writes = new WriteBatch();

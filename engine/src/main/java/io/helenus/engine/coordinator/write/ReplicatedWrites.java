@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Writes to tables whose rows are on several nodes. Any thread.
+/// Coordinates writes to tables that have replicas on other nodes, with one [WriteRound] per replica set. Any thread.
 public final class ReplicatedWrites {
     private final ReplicaClient calls;
 

@@ -10,7 +10,7 @@ import io.helenus.engine.storage.mutation.WriteCallback;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Hears how a write ended that could not end at once. One call, on any thread, which must be short.
+/// The callback of a write that does not finish within the call. Called once, on any thread; it must return quickly.
 public abstract class WriteCompletion implements WriteCallback {
     private final ConsistencyLevel consistency;
     private final WriteType type;

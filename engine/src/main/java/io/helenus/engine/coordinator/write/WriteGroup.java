@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/// Mutations that go to the same replicas: each gets one message and writes them as one. Of the thread that makes it.
+/// Mutations with the same replicas. Each replica gets them in one message and applies them atomically. One thread.
 public final class WriteGroup {
     private final KeyspaceReplicas keyspace;
     private final ReplicaSet replicas;

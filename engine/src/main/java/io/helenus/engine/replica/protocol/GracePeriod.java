@@ -2,10 +2,10 @@ package io.helenus.engine.replica.protocol;
 
 import io.helenus.sstable.model.PurgeRules;
 
-/// Lets go of deletions, and of what has expired, that are older than a table's `gc_grace_seconds`: replicas leave them
-/// out of what they answer. All of a request count from the same second, or they would seem to differ.
+/// Decides which tombstones and expired cells are older than a table's `gc_grace_seconds`; replicas omit those from
+/// their responses. All replicas of a request use the same current time, or their responses would appear to differ.
 ///
-/// @param nowSeconds since 1970; 0 lets nothing go
+/// @param nowSeconds since 1970; 0 omits nothing
 public record GracePeriod(long nowSeconds, int graceSeconds) implements PurgeRules {
     public static final GracePeriod ENDLESS = new GracePeriod(0, 0);
 

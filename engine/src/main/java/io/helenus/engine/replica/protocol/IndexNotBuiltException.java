@@ -1,6 +1,6 @@
 package io.helenus.engine.replica.protocol;
 
-/// A read asks an index that does not have all rows of its table yet.
+/// A read uses an index that is still being built.
 public final class IndexNotBuiltException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -5,7 +5,7 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A half-open range of row keys, read in one direction. Its arrays are not to be changed.
+/// A half-open range of row keys, read in one direction. Its arrays must not be modified.
 public final class KeyRange {
     public final byte[] start;
     public final byte[] end;

@@ -11,11 +11,11 @@ import io.helenus.sstable.model.RowWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Splits a mutation into smaller ones that together do the same: what many writes have made of a partition, or of one
-/// row, may be more than a record of the commit log can hold.
+/// Splits a mutation into smaller ones with the same combined effect. A partition or row that many writes have built up
+/// may exceed a commit log record.
 ///
-/// Deletions of ranges, rows and collections come first. Whoever writes the parts in their order therefore never shows
-/// what is deleted beside what came after the deletion, nor an element of the mutation that another part deletes.
+/// Range, row and collection tombstones come first. If the parts are applied in order, a reader therefore never sees
+/// deleted data beside data written after the deletion, nor an element that another part deletes.
 public final class MutationSplitter {
     /// More than the code, lengths and times of an operation or a cell take.
     private static final int FRAMING_BYTES = 32;

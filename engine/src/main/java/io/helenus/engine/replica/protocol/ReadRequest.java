@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/// What replicas are asked for: ranges of a table's keys. The answer is as [io.helenus.engine.replica.protocol]
-/// says. Integers are big-endian; `varint` is LEB128, unsigned.
+/// A request for key ranges of a table. [io.helenus.engine.replica.protocol] describes the response. Integers are
+/// big-endian; `varint` is unsigned LEB128.
 ///
 /// | field        | type        | meaning                                                          |
 /// |--------------|-------------|------------------------------------------------------------------|
@@ -78,7 +78,8 @@ public record ReadRequest(
     public static ReadRequest decode(ByteBuffer payload) {
         ByteBuffer in = payload.duplicate();
         if (in.remaining() < HEADER_BYTES) {
-            throw new ReplicaFormatException("A question of %d bytes".formatted(in.remaining()));
+            throw new ReplicaFormatException(
+                    "Read request is too short: %d bytes".formatted(in.remaining()));
         }
         UUID table = new UUID(in.getLong(), in.getLong());
         int rowsMax = in.getInt();
@@ -100,7 +101,7 @@ public record ReadRequest(
         int bytes = in.remaining() < Integer.BYTES ? 0 : in.getInt();
         if (bytes <= 0 || bytes > start.length - RowKeys.COLUMN_ID_BYTES) {
             throw new ReplicaFormatException(
-                    "A question begins at a key of %d bytes, in a row of %d"
+                    "Read request has a start key of %d bytes with an invalid row key length of %d"
                             .formatted(start.length, bytes));
         }
         return bytes;
@@ -108,12 +109,13 @@ public record ReadRequest(
 
     private static IndexSearch search(ByteBuffer in) {
         if (in.remaining() <= Integer.BYTES) {
-            throw new ReplicaFormatException("A question ends within a search");
+            throw new ReplicaFormatException("Read request is truncated in an index search");
         }
         int index = in.getInt();
         int kind = in.get();
         if (kind < 0 || kind >= KINDS.length) {
-            throw new ReplicaFormatException("A search of kind " + kind);
+            throw new ReplicaFormatException(
+                    "Read request has an unknown index search kind: " + kind);
         }
         return IndexSearch.of(index, bytes(in), bytes(in), KINDS[kind]);
     }
@@ -124,7 +126,7 @@ public record ReadRequest(
         byte b;
         do {
             if (!in.hasRemaining() || shift > 21) {
-                throw new ReplicaFormatException("A question ends within a length");
+                throw new ReplicaFormatException("Read request is truncated in a length field");
             }
             b = in.get();
             length |= (b & 0x7f) << shift;
@@ -132,7 +134,7 @@ public record ReadRequest(
         } while (b < 0);
         if (length > in.remaining()) {
             throw new ReplicaFormatException(
-                    "A key of %d bytes in a question with %d left"
+                    "Read request has a key of %d bytes, but %d bytes remain"
                             .formatted(length, in.remaining()));
         }
         byte[] bytes = new byte[length];

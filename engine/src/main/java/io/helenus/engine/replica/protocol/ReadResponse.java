@@ -4,7 +4,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// What one replica has answered (layout: see the package). Immutable.
+/// The response of one replica to a [ReadRequest] (format: see the package). Immutable.
 public final class ReadResponse {
     private final byte[] array;
     private final int[] sections; // offsets, and where the last one ends
@@ -21,7 +21,7 @@ public final class ReadResponse {
         while (at < limit) {
             if (count == ranges) {
                 throw new ReplicaFormatException(
-                        "An answer has more than the %d sections asked for".formatted(ranges));
+                        "Read response has more than the %d requested sections".formatted(ranges));
             }
             int restAt = part(at, limit);
             at = part(restAt, limit);
@@ -45,7 +45,7 @@ public final class ReadResponse {
         int length = limit - at < Integer.BYTES ? -1 : ByteWriter.getInt(array, at);
         if (length < 0 || length > limit - at - Integer.BYTES) {
             throw new ReplicaFormatException(
-                    "An answer has a part of %d bytes at byte %d of %d"
+                    "Read response has a part of %d bytes at byte %d of %d"
                             .formatted(length, at, limit));
         }
         return at + Integer.BYTES + length;
@@ -59,7 +59,7 @@ public final class ReadResponse {
         int rowBytes = keyBytes > 0 ? ByteWriter.getInt(array, end - Integer.BYTES) : -1;
         if (rowBytes < 0 || rowBytes >= keyBytes) {
             throw new ReplicaFormatException(
-                    "An answer goes on at a key of %d bytes, in a row of %d"
+                    "Read response has a resume key of %d bytes with an invalid row key length of %d"
                             .formatted(keyBytes, rowBytes));
         }
     }

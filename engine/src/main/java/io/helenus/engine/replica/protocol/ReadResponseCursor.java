@@ -4,7 +4,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 
-/// Shows a section of an answer as the cursor that it was made from (layout: see the package). One thread.
+/// A cursor over one section of a read response (format: see the package). One thread.
 public final class ReadResponseCursor implements RowCursor {
     private static final Kind[] KINDS = {
         Kind.END, Kind.ROW, Kind.COLUMN_DELETION, Kind.ELEMENT, Kind.BOUNDARY
@@ -55,7 +55,7 @@ public final class ReadResponseCursor implements RowCursor {
                 break;
             }
         } catch (IndexOutOfBoundsException e) {
-            throw new ReplicaFormatException("An answer ends within an item", e);
+            throw new ReplicaFormatException("Read response is truncated in an item", e);
         }
         isSkipping = false;
         return kind;
@@ -73,7 +73,7 @@ public final class ReadResponseCursor implements RowCursor {
         int item = number & ~ReadResponseWriter.DELETION & 0xff;
         if (item == ReadResponseWriter.BEGIN) {
             if (isBegun) {
-                throw new ReplicaFormatException("An answer begins twice");
+                throw new ReplicaFormatException("Read response has a second begin item");
             }
             isBegun = true;
             step();
@@ -92,7 +92,8 @@ public final class ReadResponseCursor implements RowCursor {
         }
         readKey();
         if (item > ReadResponseWriter.BOUNDARY) {
-            throw new ReplicaFormatException("Item %d of an answer is unknown".formatted(item));
+            throw new ReplicaFormatException(
+                    "Read response has an unknown item kind: %d".formatted(item));
         }
         kind = KINDS[item];
         if (kind != Kind.BOUNDARY) {
@@ -100,7 +101,7 @@ public final class ReadResponseCursor implements RowCursor {
             valueOffset = at;
             at += valueLength;
             if (valueLength == 0) {
-                throw new ReplicaFormatException("An entry of an answer has no value");
+                throw new ReplicaFormatException("Read response has an entry without a value");
             }
         }
     }
@@ -110,7 +111,8 @@ public final class ReadResponseCursor implements RowCursor {
         int rest = length();
         if (shared > key.length()) {
             throw new ReplicaFormatException(
-                    "A key shares %d bytes with one of %d".formatted(shared, key.length()));
+                    "Read response has a shared prefix of %d bytes after a key of %d bytes"
+                            .formatted(shared, key.length()));
         }
         key.setLength(shared).writeBytes(array, at, rest);
         at += rest;
@@ -121,7 +123,8 @@ public final class ReadResponseCursor implements RowCursor {
         int length = number();
         if (length > end - at) {
             throw new ReplicaFormatException(
-                    "A length of %d in an answer with %d bytes left".formatted(length, end - at));
+                    "Read response has a length of %d, but %d bytes remain"
+                            .formatted(length, end - at));
         }
         return length;
     }
@@ -135,7 +138,7 @@ public final class ReadResponseCursor implements RowCursor {
                 return value;
             }
         }
-        throw new ReplicaFormatException("A number of an answer is too large");
+        throw new ReplicaFormatException("Read response has a varint that is too large");
     }
 
     @Override

@@ -4,8 +4,8 @@ import io.helenus.sstable.model.ByteWriter;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/// An answer in short (layout: see the package): that of another replica is the same if it has the same entries and
-/// deletions. Replicas may keep what is overwritten for different times, so digests may differ where nothing is missing.
+/// The digest of a read response (format: see the package). Replicas with the same entries and tombstones have the same
+/// digest. They may retain overwritten data for different times, so digests can differ although nothing is missing.
 public final class ReadResponseDigest {
     /// Where the answer without its items begins.
     public static final int HEADER_BYTES = 16 + Integer.BYTES;

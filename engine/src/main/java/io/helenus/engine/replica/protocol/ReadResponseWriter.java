@@ -5,7 +5,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import java.util.Arrays;
 
-/// Writes what cursors yield (layout: see the package). Reused; one thread.
+/// Encodes the output of cursors as a read response (format: see the package). Reused; one thread.
 public final class ReadResponseWriter {
     static final int END = 0;
     static final int ROW = 1;

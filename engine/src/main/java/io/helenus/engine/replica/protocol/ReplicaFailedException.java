@@ -3,7 +3,7 @@ package io.helenus.engine.replica.protocol;
 import io.helenus.engine.messaging.RequestFailure;
 import org.jspecify.annotations.Nullable;
 
-/// Another node did not do what it was asked for, and said so.
+/// A replica responded that it failed to execute a request.
 public final class ReplicaFailedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

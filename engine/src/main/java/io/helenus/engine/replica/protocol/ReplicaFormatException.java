@@ -1,6 +1,6 @@
 package io.helenus.engine.replica.protocol;
 
-/// What another node has sent makes no sense.
+/// A payload from another node is malformed.
 public final class ReplicaFormatException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

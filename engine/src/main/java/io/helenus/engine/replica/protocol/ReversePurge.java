@@ -8,8 +8,8 @@ import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 
-/// Keeps the deletions of rows and collections that have work left to do. A cursor in reverse shows elements before it comes
-/// to what deletes them, and leaves it to the reader to apply that: without the deletion they would be there again. One thread.
+/// Retains row and collection tombstones that still shadow data. A reversed cursor yields elements before the tombstone
+/// that deletes them, and the reader applies it; omitting the tombstone would resurrect them. One thread.
 public final class ReversePurge implements RowCursor, PurgeRules {
     private final RowCursor source;
     private final PurgeRules rules;

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.UUID;
 
-/// A write that a node is asked to keep for another one. Integers are big-endian.
+/// A request to store a hint for another node. Integers are big-endian.
 ///
 /// | field    | type | meaning                                                               |
 /// |----------|------|-----------------------------------------------------------------------|
@@ -31,7 +31,7 @@ record StoreHintRequest(UUID host, long begunMillis, int graceSeconds, byte[] pa
     public static StoreHintRequest decode(byte[] bytes) {
         if (bytes.length <= HEADER_BYTES) {
             throw new ReplicaFormatException(
-                    "A write to be kept has %d bytes".formatted(bytes.length));
+                    "Store-hint request is too short: %d bytes".formatted(bytes.length));
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         return new StoreHintRequest(

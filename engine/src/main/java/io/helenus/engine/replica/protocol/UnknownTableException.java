@@ -2,7 +2,7 @@ package io.helenus.engine.replica.protocol;
 
 import java.util.UUID;
 
-/// This node has no such table: it was dropped, or its files could not be opened.
+/// This node does not have the table: it was dropped, or its files could not be opened.
 public final class UnknownTableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -11,10 +11,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// What a replica is given to write; a hint keeps the same bytes. Mutations of tables, one after the other, of
-/// which after a crash all are there or none. What is late is not written to tables that were truncated since: only the
-/// replica itself knows whether that has come first. A hint is late when it is sent, not as it is kept. Integers are
-/// big-endian.
+/// The payload of a write request, and of a hint: a sequence of mutations that survive a crash together or not at all.
+/// A replayed write is marked as *late*, and the replica skips tables that were truncated since it began; only the
+/// replica knows which came first. A hint is marked when it is sent, not when it is stored. Integers are big-endian.
 ///
 /// | field    | type   | meaning                                                                       |
 /// |----------|--------|-------------------------------------------------------------------------------|
@@ -133,7 +132,7 @@ public final class WritePayload {
         boolean isLate = !areIncrements && payload.length > 0 && (payload[0] & LATE) != 0;
         int begin = isLate ? 1 + Long.BYTES : Math.min(1, payload.length);
         if (payload.length < begin) {
-            throw new ReplicaFormatException("A write ends within its beginning");
+            throw new ReplicaFormatException("Write request is truncated in its header");
         }
         long ageNanos =
                 isLate ? Math.min(NEWS_NANOS, TimeUnit.MICROSECONDS.toNanos(in.getLong(1))) : 0;
@@ -141,13 +140,13 @@ public final class WritePayload {
         boolean isDropped = false;
         while (in.hasRemaining()) {
             if (in.remaining() < 2 * Long.BYTES + Integer.BYTES) {
-                throw new ReplicaFormatException("A write ends within the id of a table");
+                throw new ReplicaFormatException("Write request is truncated in a table id");
             }
             UUID id = new UUID(in.getLong(), in.getLong());
             int length = in.getInt();
             if (length < 0 || length > in.remaining()) {
                 throw new ReplicaFormatException(
-                        "A mutation of %d bytes in a write with %d left"
+                        "Write request has a mutation of %d bytes, but %d bytes remain"
                                 .formatted(length, in.remaining()));
             }
             TableStore table = tables.apply(id);
@@ -168,7 +167,7 @@ public final class WritePayload {
             in.position(in.position() + length);
         }
         if (batch.count() == 0 && !isDropped) {
-            throw new ReplicaFormatException("A write of nothing");
+            throw new ReplicaFormatException("Write request has no mutations");
         }
         return batch;
     }
