@@ -112,7 +112,7 @@ public final class EmbeddedSession {
                     case LATER -> waiting.await();
                     case NEEDS_IO, ASKED ->
                             throw new IllegalStateException(
-                                    "I/O was asked for where it is allowed");
+                                    "A request was deferred for I/O on a thread that may block");
                 };
         useKeyspace(result);
         return new EmbeddedResult(result);
@@ -149,7 +149,7 @@ public final class EmbeddedSession {
                 done.await();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
-                throw new IllegalStateException("Interrupted while a result was awaited", e);
+                throw new IllegalStateException("Interrupted while waiting for a result", e);
             }
             if (failure != null) {
                 throw failure;

@@ -1,7 +1,13 @@
-/// The way into the engine: [io.helenus.engine.Helenus] starts a node inside any Java 25 process, be it
-/// the server program, a test or an application. No statics hold state: several nodes live side by side.
+/// The embedded API and the engine's entry point. [io.helenus.engine.Helenus] starts a node inside any Java 25
+/// process: the server, a test or an application. There is no static state, so one JVM can run several nodes.
 ///
-/// `engine/README.md` has the map of the packages, and follows a write and a read through them.
+/// | class | role |
+/// |---|---|
+/// | `Helenus` | configures, starts and closes a node |
+/// | `EmbeddedSession`, `EmbeddedResult` | execute CQL in-process and read the result |
+/// | `RequiredNetty` | rejects an incompatible Netty on the class path |
+///
+/// `engine/README.md` maps the packages and follows a write and a read through them.
 @NullMarked
 package io.helenus.engine;
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.admin;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.metrics.LogText;
 import io.netty.buffer.ByteBuf;
@@ -174,15 +175,15 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
             fail(context, work.route(), e);
             return;
         }
-        var _ =
-                stage.handle((answer, failure) -> {
+        Callbacks.whenComplete(
+                stage,
+                (answer, failure) -> {
                     if (failure == null) {
                         logChange(context, work, answer, shared.nanoTime().getAsLong() - begun);
                         answer(context, 200, answer);
                     } else {
                         fail(context, work.route(), failure);
                     }
-                    return answer;
                 });
     }
 

@@ -58,7 +58,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
                         null);
         address = started.start(address, loops.get());
         server = started;
-        LOG.info("Listening for clients on {} by {}", address, started.transport());
+        LOG.info("Listening for clients on {} using {}", address, started.transport());
     }
 
     /// Answers what was asked, and listens no more.
@@ -68,7 +68,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
         if (running != null) {
             running.stop(DRAIN_MILLIS);
             server = null;
-            LOG.info("No longer listening for clients");
+            LOG.info("Stopped listening for clients");
         }
     }
 

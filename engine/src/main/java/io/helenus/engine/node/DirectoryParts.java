@@ -65,8 +65,8 @@ final class DirectoryParts {
                 if (tables.hasManifest(table)) {
                     throw new IOException(
                             ("Commit log directory %s has no segments, although this node has tables:"
-                                            + " what they had not written to SSTables yet is missing. Put its"
-                                            + " files back, or set commitlog_directory to where they are. If"
+                                            + " writes that were not yet flushed to SSTables are missing."
+                                            + " Restore its files, or set commitlog_directory to where they are. If"
                                             + " they are lost for good, start once with --set"
                                             + " commitlog_ignore_replay_errors=true")
                                     .formatted(logs));
@@ -77,10 +77,10 @@ final class DirectoryParts {
 
     private IOException withoutMetadata(String found) {
         return new IOException(
-                ("%s, but %s is missing, which says what that is. Nothing has been changed: put the"
-                                + " directory %s back and start again. If it is lost for good, move %s and"
+                ("%s, but %s is missing, which holds the schema for it. Nothing has been changed:"
+                                + " restore the directory %s and start again. If it is lost for good, move %s and"
                                 + " %s away, start, create the tables again (each snapshot has its schema.cql)"
-                                + " and take their SSTables in with 'helenus node import'")
+                                + " and import their SSTables with 'helenus node import'")
                         .formatted(
                                 found, metadata.resolve(MetadataLog.NAME), metadata, data, logs));
     }
@@ -118,9 +118,9 @@ final class DirectoryParts {
             boolean isKnown = schema.table(table.id()) != null || known.contains(table.id());
             if (!isKnown && tables.hasManifest(table)) {
                 throw new IOException(
-                        ("%s holds a table that the schema in %s does not have: they are older than the"
-                                        + " data, or of another node. Nothing has been changed: put the"
-                                        + " metadata back that belong to the data, or move that directory away"
+                        ("%s holds a table that the schema in %s does not have: the metadata is older"
+                                        + " than the data, or belongs to another node. Nothing has been changed: "
+                                        + "restore the metadata that matches the data, or move that directory away"
                                         + " if the table was dropped")
                                 .formatted(tables.of(table), metadata));
             }
@@ -136,8 +136,8 @@ final class DirectoryParts {
                 throw new IOException(
                         ("Directory %s is missing, although keyspace %s has tables. Nothing has been"
                                         + " changed: put it back, or mount it, and start again. If it is lost"
-                                        + " for good, make it empty: the tables then have what the commit log"
-                                        + " has of them")
+                                        + " for good, create it empty: the tables then contain only what the commit "
+                                        + "log replays")
                                 .formatted(data.resolve(keyspace.name()), keyspace.name()));
             }
         }

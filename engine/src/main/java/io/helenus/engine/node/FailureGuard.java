@@ -111,7 +111,7 @@ public final class FailureGuard {
             startFailure =
                     text
                             + ". With --set disk_failure_policy=best_effort the node starts, reads that"
-                            + " need the file fail, and 'helenus node discard' gives it up";
+                            + " need the file fail, and 'helenus node discard' removes it from the table";
             return;
         }
         if (diskPolicy == DiskFailurePolicy.DIE) {
@@ -130,7 +130,7 @@ public final class FailureGuard {
             case DIE -> die(text);
             case STOP -> stopServing(text);
             case STOP_COMMIT -> {
-                LOG.error("{}. Writes are refused from now on, reads go on", text);
+                LOG.error("{}. Rejecting writes from now on; reads continue", text);
                 refuse(NO_LOG, "the commit log has failed");
             }
             case IGNORE -> {
@@ -147,7 +147,7 @@ public final class FailureGuard {
     }
 
     private void die(String text) {
-        LOG.error("{}. The node ends now", text);
+        LOG.error("{}. Shutting down the node", text);
         refuse(DEAD, text);
         stopServing(text);
         act(death);
@@ -159,7 +159,7 @@ public final class FailureGuard {
             return;
         }
         LOG.error(
-                "{}. Clients are no longer served; 'helenus node enablebinary' serves them again",
+                "{}. Stopping the native transport; restart it with 'helenus node enablebinary'",
                 text);
         act(() -> {
             try {
@@ -174,7 +174,7 @@ public final class FailureGuard {
         try {
             executor.execute(action);
         } catch (RejectedExecutionException e) {
-            LOG.debug("The node ends already", e);
+            LOG.debug("The node is already shutting down", e);
         }
     }
 
@@ -186,7 +186,7 @@ public final class FailureGuard {
             lookAtRoom();
         } catch (RuntimeException e) {
             // It must not end the looks to come.
-            LOG.error("Looking after the room on disks failed", e);
+            LOG.error("The free disk space check failed", e);
         }
     }
 
@@ -205,7 +205,7 @@ public final class FailureGuard {
                     fullest = directory;
                 }
             } catch (IOException e) {
-                LOG.warn("The room in {} is not known", directory, e);
+                LOG.warn("Cannot determine the free disk space in {}", directory, e);
             }
         }
         if (fullest == null) {
@@ -216,11 +216,11 @@ public final class FailureGuard {
             String reason =
                     "%s has %.1f MiB of free space left, min_free_space_per_drive is %.1f MiB"
                             .formatted(fullest, least / MIB, roomBytesMin / MIB);
-            LOG.error("Writes are refused until there is room: {}", reason);
+            LOG.error("Rejecting writes until disk space is freed: {}", reason);
             engine.refuseWrites(NO_ROOM, reason);
         } else if (tooFull && least >= roomBytesMin + roomBytesMin / 10) {
             tooFull = false;
-            LOG.info("There is room in {} again: writes are taken", fullest);
+            LOG.info("Accepting writes again: {} has enough free disk space", fullest);
             engine.allowWrites(NO_ROOM);
         }
         if (!tooFull) {
@@ -238,7 +238,7 @@ public final class FailureGuard {
         }
         if (earlyFlush.isDone() && !earlyFlush.isCompletedExceptionally()) { // else it is retried
             LOG.info(
-                    "{} has {} MiB of free space left: {} MiB of memtables are flushed",
+                    "{} has {} MiB of free space left: flushing {} MiB of memtables early",
                     fullest,
                     usable >> 20,
                     unflushed >> 20);

@@ -312,7 +312,7 @@ public final class Node implements AutoCloseable {
                         NodeThreads.timer(threads.ticks()),
                         nanoTime);
         return new ViewBuildStatus(
-                parts.add("builds of materialized views", builds),
+                parts.add("materialized view builds", builds),
                 opened.definitions().hostId(),
                 cluster::view,
                 peerFacts,
@@ -471,7 +471,7 @@ public final class Node implements AutoCloseable {
             throws IOException {
         if (options.storagePort() == 0) {
             if (agreed.hasOthers()) {
-                throw new IOException("A node among others needs a storage_port, it is 0");
+                throw new IOException("A node in a cluster needs a storage_port, but it is 0");
             }
             return true;
         }
@@ -542,7 +542,7 @@ public final class Node implements AutoCloseable {
                                     this::isUp,
                                     options.operations().roomBytesMin(),
                                     nanoTime));
-            parts.add("requests of other nodes", loops::await);
+            parts.add("replica request handlers", loops::await);
             parts.add("messages", others);
             others.listen(
                     new InetSocketAddress(options.listenAddress(), options.storagePort()),
@@ -556,7 +556,7 @@ public final class Node implements AutoCloseable {
     public CompletionStage<GossipService> gossip() {
         NodeInternode others = internode;
         if (others == null) {
-            throw new IllegalStateException("The node does not listen for others (storage_port)");
+            throw new IllegalStateException("Internode messaging is disabled (storage_port)");
         }
         return others.gossip();
     }

@@ -160,7 +160,7 @@ public final class NodeCompaction implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.error("Compactions did not end", e);
+            LOG.error("Timed out waiting for compactions to stop", e);
         }
     }
 }

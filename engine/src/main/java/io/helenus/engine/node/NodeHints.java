@@ -206,7 +206,9 @@ final class NodeHints implements GossipListener, HintSink, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("Hints do not end in order, the last ones may be lost", e);
+            LOG.warn(
+                    "The hint store did not shut down cleanly; the most recent hints may be lost",
+                    e);
         }
         owner.shutdown();
         NodeThreads.awaitEnd(owner, END_SECONDS);

@@ -150,7 +150,7 @@ final class NodeInternode implements Internode, AutoCloseable {
             if (hasOthers()) {
                 throw e;
             }
-            LOG.warn("Nothing can be streamed to this node. {}", e.getMessage());
+            LOG.warn("Streaming and bulk loads to this node are unavailable. {}", e.getMessage());
         }
     }
 
@@ -170,7 +170,7 @@ final class NodeInternode implements Internode, AutoCloseable {
             return made;
         }
         if (server == null) {
-            throw new IllegalStateException("The node does not listen for others");
+            throw new IllegalStateException("Internode messaging is disabled");
         }
         made =
                 new NettyTransport(
@@ -191,7 +191,7 @@ final class NodeInternode implements Internode, AutoCloseable {
         if (gossip == null) {
             var _ =
                     active().exceptionally(failure -> {
-                        LOG.error("Gossip could not begin", failure);
+                        LOG.error("Gossip failed to start", failure);
                         return null;
                     });
         }
@@ -381,7 +381,7 @@ final class NodeInternode implements Internode, AutoCloseable {
         ClusterState known = agreed.service().current();
         if (known == null) {
             LOG.info(
-                    "Asking {} who is in the cluster",
+                    "Contacting seeds {} to discover the cluster",
                     Stream.concat(
                                     options.seeds().stream().map(Endpoint::toString),
                                     options.seedNames().names().stream()
@@ -389,8 +389,8 @@ final class NodeInternode implements Internode, AutoCloseable {
                             .toList());
         } else {
             LOG.info(
-                    "This node is in cluster '{}' with {}; if none of them says otherwise, it starts"
-                            + " after {} s",
+                    "This node is in cluster '{}' with {}; if none of them responds, it starts after"
+                            + " {} s",
                     known.name(),
                     others(known),
                     TimeUnit.NANOSECONDS.toSeconds(
@@ -443,12 +443,12 @@ final class NodeInternode implements Internode, AutoCloseable {
         try {
             return active().get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IOException("Gossip could not begin: " + e.getCause(), e);
+            throw new IOException("Gossip failed to start: " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new IOException("Gossip does not begin", e);
+            throw new IOException("Gossip did not start", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("The start was interrupted", e);
+            throw new IOException("Startup was interrupted", e);
         }
     }
 
@@ -462,10 +462,10 @@ final class NodeInternode implements Internode, AutoCloseable {
         try {
             var _ = heard.get();
         } catch (ExecutionException e) {
-            throw new IOException("Gossip does not go on", e);
+            throw new IOException("Waiting for gossip to announce this node failed", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("The start was interrupted", e);
+            throw new IOException("Startup was interrupted", e);
         }
     }
 
@@ -489,7 +489,7 @@ final class NodeInternode implements Internode, AutoCloseable {
                 try {
                     agreed.service().onPeerEpoch(endpoint, Long.parseLong(value));
                 } catch (NumberFormatException e) {
-                    LOG.warn("Node {} says that it is at epoch {}", endpoint, value);
+                    LOG.warn("Node {} reports metadata epoch {}", endpoint, value);
                 }
             }
         }
@@ -544,7 +544,7 @@ final class NodeInternode implements Internode, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("Other nodes are not told that this one ends", e);
+            LOG.warn("Could not announce this node's shutdown to its peers", e);
         }
         Messenger messages = messenger;
         if (messages != null) {

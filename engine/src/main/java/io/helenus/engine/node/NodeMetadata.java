@@ -134,7 +134,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                                                 .plan(state)),
                         steps,
                         timer,
-                        task -> Thread.ofVirtual().name("helenus-membership").start(task));
+                        NodeThreads.virtualThreadPerTask("helenus-membership"));
     }
 
     private void leaveLog() {
@@ -150,7 +150,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             throw new IllegalStateException(e.getCause());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("The node ends", e);
+            throw new IllegalStateException("The node is shutting down", e);
         }
     }
 
@@ -232,15 +232,14 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     /// Rows that are elsewhere than the ring says would not be found.
     private void judge(@Nullable ClusterState state) {
         if (state == null || state.node(identity.hostId()) == null) {
-            dataRefusal = "This node is no node of its cluster";
+            dataRefusal = "This node is not a member of its cluster";
         } else if (!state.hasRowsPlaced()
                 && state.nodes().size() > 1
                 && !state.userTables().isEmpty()) {
             dataRefusal =
-                    ("This cluster of %d nodes was made by a release that did not replicate: its rows are"
-                                    + " not on the nodes that would be asked for them, and tables of"
-                                    + " users can be neither read nor written. When all nodes are up, in"
-                                    + " this release, run 'helenus node repair' on one of them")
+                    ("This cluster of %d nodes was created by a release that did not replicate: its rows"
+                                    + " are not on their replicas, so user tables can be neither read nor written."
+                                    + " When all nodes are up and run this release, run 'helenus node repair' on one of them")
                             .formatted(state.nodes().size());
         } else {
             dataRefusal = null;
@@ -288,7 +287,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     private void requireNode() throws IOException {
         if (service.state().node(identity.hostId()) == null) {
             throw new IOException(
-                    ("Data directory %s is of node %s, which is not in cluster '%s' (any more); a new"
+                    ("Data directory %s belongs to node %s, which is not in cluster '%s' (any more); a new"
                                     + " node needs an empty directory")
                             .formatted(
                                     options.dataDirectory(),
@@ -426,7 +425,10 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         try {
             var _ = await(service.reached(epoch, nanos(WAIT_SECONDS)), WAIT_SECONDS + 1);
         } catch (IOException e) {
-            LOG.warn("This node does not know yet what {} knows: {}", other, e.getMessage());
+            LOG.warn(
+                    "This node has not caught up with the cluster metadata of {}: {}",
+                    other,
+                    e.getMessage());
         }
     }
 
@@ -438,7 +440,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         ClusterNode holder = present.node(self());
         if (present.node(hostId) == null && holder != null) {
             throw new IOException(
-                    ("Address %s is of node %s; if that one does not come back, remove it with"
+                    ("Address %s belongs to node %s; if that node does not come back, remove it with"
                                     + " 'helenus node removenode %s' first. If it has moved, start it at"
                                     + " its new address first")
                             .formatted(self(), holder.hostId(), holder.hostId()));
@@ -540,12 +542,12 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         try {
             return stage.toCompletableFuture().get(seconds, TimeUnit.SECONDS);
         } catch (ExecutionException e) {
-            throw new IOException("The cluster's metadata cannot be had: " + e.getCause(), e);
+            throw new IOException("Cannot obtain the cluster metadata: " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new IOException("The cluster's metadata cannot be had in time", e);
+            throw new IOException("Timed out waiting for the cluster metadata", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("The start was interrupted", e);
+            throw new IOException("Startup was interrupted", e);
         }
     }
 
@@ -556,7 +558,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | TimeoutException e) {
-            LOG.warn("Proposals that wait are given up", e);
+            LOG.warn("Abandoning pending metadata proposals at shutdown", e);
         }
         owner.shutdown();
         try {

@@ -96,7 +96,7 @@ public final class NodeThreads implements AutoCloseable {
                         executor.schedule(
                                 () -> runLogged(action), delayNanos, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("The node ends", e);
+                LOG.debug("The node is shutting down", e);
             }
         };
     }

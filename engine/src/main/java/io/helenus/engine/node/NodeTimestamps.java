@@ -33,7 +33,7 @@ final class NodeTimestamps implements AutoCloseable {
         queries.startTimestampsAfter(latest);
         if (ahead > MICROS_PER_SECOND) {
             LOG.warn(
-                    "The clock is {} s behind the last write: writes get later timestamps than it says",
+                    "The clock is {} s behind the last write: write timestamps run ahead of the clock until it catches up",
                     ahead / MICROS_PER_SECOND);
         }
     }

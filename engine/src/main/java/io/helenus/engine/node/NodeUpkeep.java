@@ -78,7 +78,7 @@ final class NodeUpkeep {
                 LOG.info("Deleted {} expired snapshots", deleted);
             }
         } catch (IOException | RuntimeException e) {
-            LOG.error("Looking after snapshots failed", e);
+            LOG.error("Deleting expired snapshots failed", e);
         }
     }
 }

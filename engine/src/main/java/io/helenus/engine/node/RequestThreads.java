@@ -35,7 +35,8 @@ final class RequestThreads implements Executor {
         }
         if (running.incrementAndGet() > RUNNING_MAX) {
             running.decrementAndGet();
-            throw new RejectedExecutionException("%d requests run".formatted(RUNNING_MAX));
+            throw new RejectedExecutionException(
+                    "%d requests are already running".formatted(RUNNING_MAX));
         }
         virtual.newThread(
                         () -> {

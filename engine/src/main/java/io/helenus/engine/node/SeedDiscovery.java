@@ -109,7 +109,7 @@ final class SeedDiscovery {
                 case DiscoveryOutcome.TimedOut late -> {
                     if (known != null) {
                         LOG.warn(
-                                "{}; the node starts all the same, it has been in the cluster before",
+                                "{}; starting anyway, because this node is already a member of the cluster",
                                 describe(late));
                         return null;
                     }
@@ -206,7 +206,7 @@ final class SeedDiscovery {
                                 .collect(Collectors.joining(", ")),
                         late.starting().isEmpty()
                                 ? ""
-                                : "; only starting, too: " + late.starting());
+                                : "; also still starting: " + late.starting());
     }
 
     private String describe(Endpoint seed) {
@@ -228,12 +228,12 @@ final class SeedDiscovery {
         try {
             return stage.toCompletableFuture().get(ROUND_NANOS + OWNER_NANOS, TimeUnit.NANOSECONDS);
         } catch (ExecutionException e) {
-            throw new IOException("Gossip could not begin: " + e.getCause(), e);
+            throw new IOException("Gossip failed to start: " + e.getCause(), e);
         } catch (TimeoutException e) {
-            throw new IOException("Gossip does not begin", e);
+            throw new IOException("Gossip did not start", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("The start was interrupted", e);
+            throw new IOException("Startup was interrupted", e);
         }
     }
 }

@@ -83,8 +83,8 @@ final class StoredTables implements TableLifecycle {
                 try {
                     if (!storage.hasFiles(name(table))) {
                         LOG.warn(
-                                "Table {} has no files, and begins with what the commit log has of it."
-                                        + " If it had some: end the node, put them back, start again",
+                                "Table {} has no files, and starts with only what the commit log"
+                                        + " replays. If it had files, stop the node, restore them and start it again",
                                 table);
                     }
                     open(table, keyspace);
@@ -186,7 +186,7 @@ final class StoredTables implements TableLifecycle {
                 LOG.warn("The dropped table {} is removed unread: {}", table, e.getMessage());
                 halfDropped.add(table);
             } catch (IOException | RuntimeException e) {
-                LOG.error("What is left of the dropped table {} cannot be removed", table, e);
+                LOG.error("Cannot remove the remaining files of dropped table {}", table, e);
             }
         }
     }
@@ -225,7 +225,10 @@ final class StoredTables implements TableLifecycle {
         try {
             view.truncate().join();
         } catch (CompletionException e) {
-            LOG.error("Materialized view {} may have rows that its table has lost", view, e);
+            LOG.error(
+                    "Materialized view {} could not be truncated and may have rows that its base table no longer has",
+                    view,
+                    e);
         }
     }
 
@@ -248,7 +251,10 @@ final class StoredTables implements TableLifecycle {
         try {
             compaction.alter(opened, keyspace, table);
         } catch (RuntimeException e) {
-            LOG.error("Table {} is not compacted: its options cannot be used", table, e);
+            LOG.error(
+                    "Compaction is disabled for table {}: its compaction options are invalid",
+                    table,
+                    e);
         }
     }
 
@@ -336,7 +342,7 @@ final class StoredTables implements TableLifecycle {
                 altered.indexes().completeNow();
             }
         } catch (IOException | RuntimeException e) {
-            LOG.error("The indexes of table {} are not made yet", altered, e);
+            LOG.error("Building the indexes of table {} failed and will be retried", altered, e);
         }
     }
 
@@ -410,7 +416,7 @@ final class StoredTables implements TableLifecycle {
         try {
             dropped.flush().join();
         } catch (CompletionException e) {
-            LOG.error("The snapshot of {} lacks what was not flushed yet", dropped, e);
+            LOG.error("Flushing {} failed; its snapshot lacks the unflushed writes", dropped, e);
         }
     }
 

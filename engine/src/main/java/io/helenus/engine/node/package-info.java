@@ -1,30 +1,45 @@
-/// The wiring of a node: makes its parts, gives them clocks, threads, files and randomness, starts them
-/// in order and ends them in reverse. The only package that takes these from the machine; everything
-/// else gets them through constructors.
+/// The wiring of a node: creates its components, injects their clocks, threads, files and randomness, starts them in
+/// order and closes them in reverse. Components take these through their constructors, so that the simulation can
+/// replace them; only wiring takes them from the machine. Called by `Helenus` and the command-line tools.
 ///
-/// | thread                   | how many | does                                             |
-/// |--------------------------|---------:|--------------------------------------------------|
-/// | `helenus-loop-…`         |  setting | event loops, for clients and for other nodes:    |
-/// |                          |          | requests that memory can answer                  |
-/// | `helenus-reader-…`       |  setting | requests that may wait for a disk; at the start, |
-/// |                          |          | up to 8 of them apply what the commit log holds  |
-/// | `helenus-writer-…`       |   0 to 4 | writes that depend on what is there and had to   |
-/// |                          |          | wait for others to the same partition            |
-/// | `helenus-storage-…`      |        2 | flushes, deletions                               |
-/// | `helenus-commitlog-…`    |        2 | forces the commit log, prepares its segments     |
-/// | `helenus-hints`          |   0 or 1 | keeps what other nodes do not take, and delivers |
-/// |                          |          | it when they are back                            |
-/// | `helenus-tick`           |        1 | periodic flushes                                 |
-/// | `helenus-gossip`         |   0 or 1 | gossip and timers of messages, once there is     |
-/// |                          |          | another node                                     |
-/// | `helenus-metadata`       |        1 | agrees with others on members, tokens, schema;   |
-/// |                          |          | writes the metadata log                          |
-/// | `helenus-metadata-apply` |        1 | carries out what was agreed on                   |
-/// | `helenus-admin-loop`     |        1 | reads requests of operators                      |
-/// | `helenus-admin-…`        |   0 to 4 | does what they ask for                           |
+/// | classes | role |
+/// |---|---|
+/// | `OpenedNode` | first phase of startup: reads metadata and tables, and replays the commit log |
+/// | `Node`, `NodeParts` | second phase: joins the cluster and opens the ports; the shutdown order |
+/// | `NodeOptions`, `ClusterOptions`, `OperationsOptions`, `CompactionOptions`, `BroadcastAddresses` | configuration |
+/// | `DataDirectory`, `DirectoryParts`, `NodeFiles` | the directory lock, the startup consistency check, file systems |
+/// | `NodeStorage`, `NodeCompaction`, `StoredTables`, `NodeCatalog` | storage, compaction, table lifecycle and lookup |
+/// | `NodeMetadata`, `NodeReplicas` | the metadata log, the node's identity, and replica placement |
+/// | `NodeInternode`, `NodeGossip`, `SeedDiscovery` | internode messaging, gossip, and finding the cluster |
+/// | `NodeHints`, `NodeStreams` | hinted handoff, and incoming SSTable streams |
+/// | `ClientService`, `ClusterEvents`, `NodeAdmin` | the native protocol port, its topology events, the admin port |
+/// | `SavedStatements`, `NodeTimestamps` | persist prepared statements and the latest write timestamp |
+/// | `FailureGuard`, `ServingStop` | disk failure policies and free space; stop a node with unsafe metadata |
+/// | `NodeThreads`, `NodeLoops`, `RequestThreads`, `ReportingScheduler`, `NodeUpkeep` | threads and periodic tasks |
 ///
-/// Virtual threads wait where requests need other nodes, and while nodes come and go (`helenus-membership`), rows follow
-/// their keyspace (`helenus-relocation`) and replicas are repaired (`helenus-repair`).
+/// Threads come from `NodeThreads`, which logs their uncaught exceptions. All are daemons.
+///
+/// | thread | count | work |
+/// |---|---|---|
+/// | `helenus-loop-…` | setting | client and internode event loops; requests that can be served from memory |
+/// | `helenus-reader-…` | setting | requests that may wait for a disk; at startup, up to 8 replay the commit log |
+/// | `helenus-writer-…` | 0 to 4 | read-before-write operations that had to wait for a partition lock |
+/// | `helenus-storage-…` | up to 2 | flushes and file deletions |
+/// | `helenus-compaction-…` | setting | compactions |
+/// | `helenus-commitlog-…` | 2 | fsyncs the commit log; prepares its segments |
+/// | `helenus-hints` | 0 or 1 | stores hints and replays them |
+/// | `helenus-stream-…` | on demand | receives streamed SSTables |
+/// | `helenus-tick` | 1 | timers and periodic tasks: flushes, the free space check, snapshot expiry |
+/// | `helenus-gossip` | 0 or 1 | gossip and message timeouts, once there is a peer |
+/// | `helenus-seeds` | 0 or 1 | resolves seed host names |
+/// | `helenus-metadata` | 1 | consensus on membership, tokens and schema; writes the metadata log |
+/// | `helenus-metadata-apply` | 1 | applies committed metadata changes |
+/// | `helenus-admin-loop` | 1 | reads admin requests |
+/// | `helenus-admin-…` | 0 to 4 | executes admin requests |
+///
+/// Virtual threads run work that waits for other nodes: requests and replication changes (`helenus-request`),
+/// topology changes (`helenus-membership`), anti-entropy repair (`helenus-repair`) and view checks
+/// (`helenus-view-check`).
 @NullMarked
 package io.helenus.engine.node;
 

@@ -164,7 +164,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             }
             var _ = store.install(state.schema());
         } catch (RuntimeException e) {
-            LOG.error("The schema of epoch {} could not be applied whole", state.epoch(), e);
+            LOG.error("The schema of epoch {} could not be fully applied", state.epoch(), e);
             failedEpoch = state.epoch();
             applyFailure = e;
         }
@@ -234,7 +234,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         public @Nullable ClusterTransformation plan(ClusterState state) {
             if (state.node(hostId()) == null) {
                 throw CqlException.invalid(
-                        "Node %s is no node of this cluster any more".formatted(hostId()));
+                        "Node %s is no longer a member of this cluster".formatted(hostId()));
             }
             Map<String, Integer> nodes = new HashMap<>();
             for (ClusterNode node : state.nodes().values()) {
@@ -295,8 +295,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             new CqlException(
                                     ErrorCode.SERVER_ERROR,
                                     ("It is not known whether the schema was changed, and it may be"
-                                                    + " changed later: %s. Look at the schema before"
-                                                    + " you try again")
+                                                    + " changed later: %s. Check the schema before"
+                                                    + " you retry")
                                             .formatted(why)));
         };
     }
@@ -322,7 +322,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         }
         List<String> all = new ArrayList<>(warnings);
         for (ClusterNode node : silent) {
-            all.add("Node %s has not said that it has the new schema".formatted(node.endpoint()));
+            all.add("Node %s has not acknowledged the new schema".formatted(node.endpoint()));
         }
         return all;
     }

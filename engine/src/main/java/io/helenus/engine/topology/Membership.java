@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import java.io.IOException;
 import java.util.UUID;
@@ -95,16 +96,16 @@ public final class Membership {
         if (!isNext || !busy.compareAndSet(0, 1)) {
             return;
         }
-        var _ =
-                cluster.propose(entry.planner())
-                        .whenComplete((outcome, failure) -> {
-                            busy.decrementAndGet();
-                            if (failure != null) {
-                                return; // the node ends
-                            }
-                            long pause = isOpen(outcome) ? AGAIN_NANOS : 0;
-                            timer.after(pause, () -> keepUp(cluster.state()));
-                        });
+        Callbacks.whenComplete(
+                cluster.propose(entry.planner()),
+                (outcome, failure) -> {
+                    busy.decrementAndGet();
+                    if (failure != null) {
+                        return; // the node ends
+                    }
+                    long pause = isOpen(outcome) ? AGAIN_NANOS : 0;
+                    timer.after(pause, () -> keepUp(cluster.state()));
+                });
     }
 
     private static boolean isOpen(Outcome outcome) {

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.RequestFailure;
@@ -96,20 +97,16 @@ public final class RangeMovements {
         UUID subject = new UUID(payload.getLong(), payload.getLong());
         long epoch = payload.getLong();
         long patience = ASK_NANOS / 2;
-        var _ =
-                cluster.reached(epoch, patience)
-                        .whenComplete((_, failure) -> {
-                            if (failure == null) {
-                                messages.respond(
-                                        from, message, fetch(subject, epoch, from).encode());
-                            } else {
-                                messages.fail(
-                                        from,
-                                        message,
-                                        BAD_REQUEST,
-                                        "not at epoch %d".formatted(epoch));
-                            }
-                        });
+        Callbacks.whenComplete(
+                cluster.reached(epoch, patience),
+                (_, failure) -> {
+                    if (failure == null) {
+                        messages.respond(from, message, fetch(subject, epoch, from).encode());
+                    } else {
+                        messages.fail(
+                                from, message, BAD_REQUEST, "not at epoch %d".formatted(epoch));
+                    }
+                });
     }
 
     /// How far this node is with what it needs; begins the work if that has not begun.

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.StagedChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -128,9 +129,8 @@ public final class TopologyChangeDriver {
 
     private ClusterState later(ClusterState state) throws IOException {
         CompletableFuture<Void> any = new CompletableFuture<>();
-        var _ =
-                cluster.reached(state.epoch() + 1, LOOK_NANOS)
-                        .whenComplete((_, _) -> any.complete(null));
+        Callbacks.whenComplete(
+                cluster.reached(state.epoch() + 1, LOOK_NANOS), (_, _) -> any.complete(null));
         var _ = await(any);
         return cluster.state();
     }
@@ -170,8 +170,9 @@ public final class TopologyChangeDriver {
     public static <T> T await(CompletionStage<T> stage) throws IOException {
         Thread waiting = Thread.currentThread();
         AtomicReference<@Nullable End<T>> end = new AtomicReference<>();
-        var _ =
-                stage.whenComplete((result, failure) -> {
+        Callbacks.whenComplete(
+                stage,
+                (result, failure) -> {
                     end.set(new End<>(result, failure));
                     LockSupport.unpark(waiting);
                 });

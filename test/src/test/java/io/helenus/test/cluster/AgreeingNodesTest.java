@@ -264,7 +264,7 @@ final class AgreeingNodesTest {
         one.awaitNews("down " + address(2) + " SHUT_DOWN");
         assertThatThrownBy(() -> startIn(directory.resolve("new"), 2, Clock.systemUTC(), 1))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("Address %s is of node", address(2))
+                .hasMessageContaining("Address %s belongs to node", address(2))
                 .hasMessageContaining("removenode");
         assertThat(one.state().nodes()).hasSize(2);
     }
@@ -339,7 +339,7 @@ final class AgreeingNodesTest {
         assertSame(one, four);
         assertThat(decommission(four)).contains("DECOMMISSIONED");
         assertThatThrownBy(() -> four.execute(Keyspaces.create("from_outside")))
-                .hasMessageContaining("no node of this cluster any more");
+                .hasMessageContaining("no longer a member of this cluster");
         UUID first = one.cluster().hostId();
         var _ = one.await("the end of the others", state -> state.isSoleMember(first));
         one.execute("CREATE TABLE two_are_left.t (k int PRIMARY KEY)");
@@ -358,7 +358,7 @@ final class AgreeingNodesTest {
         assertThat(remove(one, second))
                 .contains("2 of 2 metadata members have to agree: no answer within 3000 ms from")
                 .contains(address(2).toString())
-                .contains("start those that are down again, with their data");
+                .contains("restart the members that are down, with their data");
         assertThat(one.state().nodes()).hasSize(2);
     }
 

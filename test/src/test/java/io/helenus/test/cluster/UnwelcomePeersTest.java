@@ -233,7 +233,7 @@ final class UnwelcomePeersTest {
         }
         try (GossipingNode one = start(first)) {
             log.await("INFO", "is in cluster '%s' with".formatted(CLUSTER), second.toString());
-            log.await("WARN", second.toString(), "the node starts all the same");
+            log.await("WARN", second.toString(), "starting anyway");
             one.execute("SELECT * FROM system.local");
             assertThat(one.state().nodes()).hasSize(2);
         }

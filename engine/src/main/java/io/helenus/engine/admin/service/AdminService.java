@@ -48,9 +48,9 @@ public final class AdminService implements NodeControl {
     private static final long ASK_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
     private static final long MICROS_PER_SECOND = 1_000_000;
     private static final String NO_MAJORITY =
-            ". Nodes come and go only while a majority of the metadata members is up: start those that"
-                    + " are down again, with their data";
-    private static final String MAY_HAPPEN = "; what was begun here may happen then";
+            ". Topology changes need a majority of the metadata members: restart the members that are"
+                    + " down, with their data";
+    private static final String MAY_HAPPEN = "; this operation may then still complete";
 
     /// Of the node, as operators know it from Cassandra.
     private enum Mode {
@@ -183,7 +183,7 @@ public final class AdminService implements NodeControl {
         if (mode != Mode.NORMAL) {
             throw AdminException.conflict(
                     mode == Mode.DRAINED || mode == Mode.DRAINING
-                            ? "The node has been drained: start it anew"
+                            ? "The node has been drained: restart it"
                             : "The node has left its cluster, or is about to");
         }
         requireClients().start();
@@ -206,7 +206,7 @@ public final class AdminService implements NodeControl {
     @Override
     public CompletionStage<Void> drain() {
         mode = Mode.DRAINING;
-        LOG.info("Draining: no more clients and writes");
+        LOG.info("Draining: closing client connections and rejecting writes");
         if (clients != null) {
             stopServingClients();
         }
@@ -263,7 +263,7 @@ public final class AdminService implements NodeControl {
         try {
             requireClients().start();
         } catch (IOException e) {
-            LOG.error("Clients are not served again", e);
+            LOG.error("Could not restart the native transport after the failed decommission", e);
         }
     }
 
@@ -282,7 +282,7 @@ public final class AdminService implements NodeControl {
                             && !internode.isUp(node.endpoint());
             if (isDown && !state.userTables().isEmpty()) {
                 throw AdminException.conflict(
-                        "Node %s is down and may have to take rows of this one: start it, or remove it with 'helenus node removenode %s'; with --force this node waits for it"
+                        "Node %s is down and may have to receive data from this node: start it, or remove it with 'helenus node removenode %s'; with --force this node waits for it"
                                 .formatted(node, node.hostId()));
             }
         }
@@ -317,7 +317,7 @@ public final class AdminService implements NodeControl {
             throw AdminException.invalid("The cluster has no node " + hostId);
         }
         if (hostId.equals(metadata.hostId())) {
-            throw AdminException.conflict("That is this node itself: see decommission");
+            throw AdminException.conflict("A node cannot remove itself: use decommission");
         }
         if (internode != null && internode.isUp(node.endpoint())) {
             throw AdminException.conflict("Node %s is up: decommission it there".formatted(node));
@@ -355,8 +355,7 @@ public final class AdminService implements NodeControl {
                                 end.completeExceptionally(
                                         new AdminException(
                                                 AdminException.Reason.FAILED,
-                                                "The replicas are not all the same: "
-                                                        + e.getMessage()));
+                                                "Repair did not complete: " + e.getMessage()));
                     } catch (IOException | RuntimeException | Error e) {
                         boolean _ = end.completeExceptionally(e);
                     }
@@ -380,9 +379,10 @@ public final class AdminService implements NodeControl {
         if (!(outcome instanceof Outcome.Committed) && !(outcome instanceof Outcome.Unchanged)) {
             throw new AdminException(
                     AdminException.Reason.FAILED,
-                    outcome.told("The tables stay closed") + advice(outcome));
+                    outcome.told("User tables remain unavailable") + advice(outcome));
         }
-        LOG.info("All rows are where they belong: tables can be read and written");
+        LOG.info(
+                "All rows have been streamed to their replicas: user tables can be read and written");
         return report;
     }
 

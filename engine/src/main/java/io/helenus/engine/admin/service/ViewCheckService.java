@@ -62,7 +62,7 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
                                 end.completeExceptionally(
                                         new AdminException(
                                                 AdminException.Reason.FAILED,
-                                                "The view was not compared to its end: "
+                                                "The view check did not complete: "
                                                         + e.getMessage()));
                     } catch (RuntimeException | Error e) {
                         boolean _ = end.completeExceptionally(e);
@@ -114,11 +114,11 @@ public final class ViewCheckService implements ViewCheckRoutes.Checks {
             // would be deleted.
             long removed = newCheck(view, ConsistencyLevel.ALL).removeExtra().count();
             if (removed > 0) {
-                LOG.info("{} rows of {} were replaced by imported ones", removed, view);
+                LOG.info("Removed {} stale rows from view {} after an import", removed, view);
             }
         } catch (RuntimeException e) {
             LOG.warn(
-                    "Materialized view {} may have rows that imported ones have replaced: `helenus node viewcheck --repair` finds them",
+                    "Materialized view {} may have stale rows after an import: run `helenus node viewcheck --repair`",
                     view,
                     e);
         }

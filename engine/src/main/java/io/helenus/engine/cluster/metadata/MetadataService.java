@@ -14,6 +14,7 @@ import io.helenus.engine.cluster.agreement.AgreementRecord;
 import io.helenus.engine.cluster.agreement.AgreementRules;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Messenger;
@@ -231,14 +232,14 @@ public final class MetadataService implements ClusterMetadata {
                 boolean _ = result.completeExceptionally(new IOException(why));
                 return;
             }
-            var _ =
-                    reached(epoch, timeoutNanos)
-                            .whenComplete((state, failure) -> {
-                                boolean _ =
-                                        failure == null
-                                                ? result.complete(state)
-                                                : result.completeExceptionally(failure);
-                            });
+            Callbacks.whenComplete(
+                    reached(epoch, timeoutNanos),
+                    (state, failure) -> {
+                        boolean _ =
+                                failure == null
+                                        ? result.complete(state)
+                                        : result.completeExceptionally(failure);
+                    });
         });
         return result;
     }
@@ -503,15 +504,14 @@ public final class MetadataService implements ClusterMetadata {
             return;
         }
         epochRequests.incrementAndGet();
-        var _ =
-                reached(epoch, Math.min(message.deadlineNanos() - now(), EPOCH_REQUEST_NANOS_MAX))
-                        .whenComplete((_, failure) -> {
-                            epochRequests.decrementAndGet();
-                            if (failure == null) {
-                                known.messenger.respond(
-                                        from, message, EpochPoll.encode(appliedEpoch));
-                            }
-                        });
+        Callbacks.whenComplete(
+                reached(epoch, Math.min(message.deadlineNanos() - now(), EPOCH_REQUEST_NANOS_MAX)),
+                (_, failure) -> {
+                    epochRequests.decrementAndGet();
+                    if (failure == null) {
+                        known.messenger.respond(from, message, EpochPoll.encode(appliedEpoch));
+                    }
+                });
     }
 
     private void run(Supplier<List<AgreementEffect>> action) {

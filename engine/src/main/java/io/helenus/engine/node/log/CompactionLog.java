@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes what compactions report to the node's log.
+/// Logs compaction events.
 public final class CompactionLog implements CompactionListener {
     private static final Logger LOG = LoggerFactory.getLogger(CompactionLog.class);
 
@@ -21,7 +21,7 @@ public final class CompactionLog implements CompactionListener {
 
     @Override
     public void onStart(TableStore table, Task task, boolean verbose) {
-        String text = "Table {}: {} {} of {} files, {} bytes, begins";
+        String text = "Table {}: starting {} {} of {} SSTables, {} bytes";
         if (verbose) {
             LOG.info(text, table, task.kind().text(), task.id(), task.files(), task.bytesTotal());
         } else {
@@ -49,7 +49,7 @@ public final class CompactionLog implements CompactionListener {
 
     @Override
     public void onMoved(TableStore table, int files, int level, boolean verbose) {
-        String text = "Table {}: {} files are in level {} now, as they were";
+        String text = "Table {}: moved {} SSTables to level {} without rewriting them";
         if (verbose) {
             LOG.info(text, table, files, level);
         } else {
@@ -58,7 +58,7 @@ public final class CompactionLog implements CompactionListener {
     }
 
     private static String text(TableStore table, Completed completed) {
-        return "Table %s: %s %s made %d bytes of %d; rows by files: %s"
+        return "Table %s: %s %s wrote %d bytes from %d; merge counts: %s"
                 .formatted(
                         table,
                         completed
@@ -83,13 +83,13 @@ public final class CompactionLog implements CompactionListener {
 
     @Override
     public void onPlanFailure(TableStore table, RuntimeException failure) {
-        LOG.error("Table {}: its compactions could not be planned", table, failure);
+        LOG.error("Table {}: selecting compaction candidates failed", table, failure);
     }
 
     @Override
     public void onNoRoom(TableStore table, long needed, long usable) {
         LOG.warn(
-                "Table {}: not compacted, as that may need {} bytes of disk, and {} are free",
+                "Table {}: skipping a compaction that may need {} bytes of disk space; {} are free",
                 table,
                 needed,
                 usable);
@@ -97,6 +97,6 @@ public final class CompactionLog implements CompactionListener {
 
     @Override
     public void onHistoryFailure(Exception failure) {
-        LOG.warn("The history of compactions cannot be read or written", failure);
+        LOG.warn("Cannot read or write the compaction history", failure);
     }
 }

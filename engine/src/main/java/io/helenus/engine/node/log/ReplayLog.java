@@ -10,8 +10,7 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Shows how far the replay of the commit log is: a line every two seconds, none if it takes less. One
-/// thread.
+/// Logs the progress of commit log replay every two seconds; a shorter replay logs no progress. Single-threaded.
 public final class ReplayLog implements ReplayProgress {
     private static final Logger LOG = LoggerFactory.getLogger(ReplayLog.class);
     private static final long PERIOD_NANOS = 2_000_000_000L;
@@ -60,7 +59,7 @@ public final class ReplayLog implements ReplayProgress {
                 String.format(Locale.ROOT, "%.1f", (nanoClock.getAsLong() - begunNanos) / NANOS));
         for (CorruptSegmentException damage : report.damages()) {
             LOG.error(
-                    "commitlog_ignore_replay_errors: {}. What follows in this segment is lost; the file is"
+                    "commitlog_ignore_replay_errors: {}. The remaining records of this segment are lost; the file is"
                             + " kept, and renamed to end in .damaged once the rest of it is flushed",
                     damage.getMessage());
         }

@@ -6,8 +6,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
-/// Tells of what a busy node does all the time: each while there is little of it, and then how much there was.
-/// Any thread.
+/// Rate-limits the log lines for routine events such as flushes: logs each event while they are few, and then a
+/// summary. Any thread.
 final class RoutineLog {
     private static final int LINES_PER_MINUTE = 10;
     private static final double MIB = 1 << 20;
@@ -38,7 +38,7 @@ final class RoutineLog {
         }
         if (untold > 0) {
             log.info(
-                    "Since the last line of this kind: {} more {} of {} MiB",
+                    "Since the last such message: {} more {} of {} MiB",
                     untold,
                     what,
                     String.format(Locale.ROOT, "%.1f", untoldBytes / MIB));

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes what storage reports to the node's log. Any thread.
+/// Logs storage events, counts failures and passes disk and commit log failures to [FailureGuard]. Any thread.
 public final class StorageLog implements StorageListener {
     private static final Logger LOG = LoggerFactory.getLogger(StorageLog.class);
 
@@ -65,8 +65,8 @@ public final class StorageLog implements StorageListener {
     @Override
     public void onUnknownFiles(TableName table, List<Path> movedTo) {
         LOG.warn(
-                "Table {}: SSTables that lay in its directory and are not the table's ({}) were moved"
-                        + " to its lost+found. If you have restored them, take them in: {}",
+                "Table {}: unknown SSTables in its directory ({}) were moved to its lost+found. If"
+                        + " you have restored them, import them: {}",
                 table,
                 movedTo.size(),
                 importCommand(table, movedTo));
@@ -130,7 +130,7 @@ public final class StorageLog implements StorageListener {
     public void onFlushFailure(TableStore table, Exception failure) {
         failures.incrementAndGet();
         if (isNews(String.valueOf(failure))) {
-            LOG.error("Table {}: flushing failed and is tried again every second", table, failure);
+            LOG.error("Table {}: flushing failed; retrying every second", table, failure);
         }
         if (!isShortage(failure)
                 && (failure instanceof IOException || failure instanceof UncheckedIOException)) {
@@ -174,36 +174,36 @@ public final class StorageLog implements StorageListener {
     @Override
     public void onBackupFailure(TableStore table, Path file, Exception failure) {
         failures.incrementAndGet();
-        LOG.error("Table {}: {} is not among the backups", table, file, failure);
+        LOG.error("Table {}: the incremental backup of {} failed", table, file, failure);
     }
 
     @Override
     public void onIndexFailure(TableStore table, Exception failure) {
         failures.incrementAndGet();
         if (isNews(String.valueOf(failure))) {
-            LOG.error("Table {}: its indexes are not whole, which is tried again", table, failure);
+            LOG.error("Table {}: building its indexes failed and will be retried", table, failure);
         }
     }
 
     @Override
     public void onUnknownWrites(Path keptAs) {
         LOG.warn(
-                "The commit log had writes to tables that this node's metadata do not know. They are kept"
-                        + " in {}: it is another node's, or has writes to a table that was dropped long"
-                        + " ago, and may then be deleted",
+                "The commit log had writes to tables that are not in this node's metadata. They are kept"
+                        + " in {}. That file belongs to another node, or has writes to a table that "
+                        + "was dropped long ago, in which case it can be deleted",
                 keptAs);
     }
 
     @Override
     public void onCommitLogFailure(RuntimeException failure) {
         failures.incrementAndGet();
-        LOG.error("The commit log failed: no durable write succeeds any more", failure);
+        LOG.error("The commit log failed: all durable writes fail from now on", failure);
         guard.commitLogFailed(String.valueOf(failure.getMessage()));
     }
 
     @Override
     public void onCommitLogDelay(RuntimeException failure) {
         failures.incrementAndGet();
-        LOG.error("{}. The commit log tries again every second", failure.getMessage(), failure);
+        LOG.error("{}. The commit log retries every second", failure.getMessage(), failure);
     }
 }

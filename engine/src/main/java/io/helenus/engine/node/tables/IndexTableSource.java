@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/// What the node's tables show of its indexes. Any thread.
+/// Supplies the rows of the virtual tables that describe secondary indexes. Any thread.
 public final class IndexTableSource {
     private static final int TIME_VERSION = 1; // of UUIDs
 

@@ -28,8 +28,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// The tables of the system keyspaces that a node computes for each read: gathers them from its parts.
-/// Stateless.
+/// Assembles the virtual tables of the system keyspaces from a node's components. Stateless.
 public final class NodeVirtualTables {
     private NodeVirtualTables() {}
 

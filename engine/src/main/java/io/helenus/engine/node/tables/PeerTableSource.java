@@ -28,8 +28,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// The tables of `system_views` about other nodes, and what goes between them and this one. A node that does not listen
-/// for others has no rows in them.
+/// Supplies the gossip and internode traffic tables of `system_views`. They are empty if internode messaging is
+/// disabled.
 public final class PeerTableSource {
     private static final long GOSSIP_SECONDS = 10;
 
@@ -166,9 +166,10 @@ public final class PeerTableSource {
             return nodes.stream().map(node -> row(node, state)).toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new IOException("The node ends", e));
+            throw new UncheckedIOException(new IOException("The node is shutting down", e));
         } catch (ExecutionException | TimeoutException e) {
-            throw new UncheckedIOException(new IOException("Gossip does not answer", e));
+            throw new UncheckedIOException(
+                    new IOException("Reading the gossip state failed or timed out", e));
         }
     }
 

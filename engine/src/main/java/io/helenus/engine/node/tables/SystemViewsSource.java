@@ -27,8 +27,8 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What `system_views` shows of a running node. Pools have the names of those that do the same in
-/// Cassandra, as dashboards ask for them. Any thread.
+/// Supplies `system_views` with a running node's state. Thread pools carry the names of their Cassandra counterparts,
+/// because dashboards query those. Any thread.
 public final class SystemViewsSource implements NodeViews.Source {
     private static final String REQUESTS = "Native-Transport-Requests";
     private static final long LOOPS_SECONDS = 10;
@@ -142,9 +142,10 @@ public final class SystemViewsSource implements NodeViews.Source {
                     .toList();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new IOException("The node ends", e));
+            throw new UncheckedIOException(new IOException("The node is shutting down", e));
         } catch (ExecutionException | TimeoutException e) {
-            throw new UncheckedIOException(new IOException("The event loops do not answer", e));
+            throw new UncheckedIOException(
+                    new IOException("Reading the event loop statistics failed or timed out", e));
         }
     }
 

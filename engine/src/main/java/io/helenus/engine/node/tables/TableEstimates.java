@@ -23,9 +23,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// How much the node has of each table in the ranges of which it is the first replica. Tokens are hashes: so partitions
-/// are taken to be spread evenly over the node's ranges, in a file between its first and its last one. What several
-/// files have of one partition counts several times. Any thread.
+/// Estimates the size of each table within this node's primary token ranges. Tokens are hashes, so an SSTable's
+/// partitions are assumed to be evenly spread over the node's ranges between its first and last token. A partition
+/// that is in several SSTables is counted once for each. Any thread.
 ///
 /// @param cluster null before the node is in one
 public record TableEstimates(

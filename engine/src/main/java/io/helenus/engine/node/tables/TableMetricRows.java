@@ -14,7 +14,7 @@ import io.helenus.engine.storage.TableStore;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/// A table's row in the views of `system_views`.
+/// Computes a table's row in the per-table metric views of `system_views`.
 public record TableMetricRows(TableStore store, NodeMetrics metrics) implements TableViews.Row {
     private static final double MICROS = TimeUnit.MILLISECONDS.toMicros(1);
     private static final int MIB_SHIFT = 20;

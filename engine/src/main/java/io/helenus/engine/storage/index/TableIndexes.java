@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.index;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.index.IndexedTerms;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
@@ -250,13 +251,13 @@ public final class TableIndexes {
         if (open == null) {
             wanted = false;
             if (isAnyMemtableWithout()) {
-                var _ =
-                        table.flush()
-                                .whenComplete((_, failure) -> {
-                                    if (failure == null) {
-                                        completeAll();
-                                    }
-                                });
+                Callbacks.whenComplete(
+                        table.flush(),
+                        (_, failure) -> {
+                            if (failure == null) {
+                                completeAll();
+                            }
+                        });
                 return false;
             }
             open = beginNext();

@@ -1,5 +1,6 @@
 package io.helenus.engine.view.build;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.metadatalog.ViewBuildStore;
 import io.helenus.engine.metadatalog.ViewBuildStore.Build;
@@ -226,9 +227,8 @@ public final class ViewBuilds implements AutoCloseable {
     private void begin() {
         Progress progress = current();
         if (progress != null) {
-            var _ =
-                    source().settle(progress.view())
-                            .whenComplete((_, failure) -> goOn(failure, this::begin));
+            Callbacks.whenComplete(
+                    source().settle(progress.view()), (_, failure) -> goOn(failure, this::begin));
         }
     }
 
@@ -244,15 +244,15 @@ public final class ViewBuilds implements AutoCloseable {
     private void pass() {
         Progress progress = current();
         if (progress != null) {
-            var _ =
-                    source().tell(progress.view(), place(progress), schemaEpoch())
-                            .whenComplete((told, failure) -> {
-                                if (failure == null) {
-                                    passed(progress, told);
-                                } else {
-                                    failed(failure, this::pass);
-                                }
-                            });
+            Callbacks.whenComplete(
+                    source().tell(progress.view(), place(progress), schemaEpoch()),
+                    (told, failure) -> {
+                        if (failure == null) {
+                            passed(progress, told);
+                        } else {
+                            failed(failure, this::pass);
+                        }
+                    });
         }
     }
 
@@ -308,15 +308,15 @@ public final class ViewBuilds implements AutoCloseable {
             run(this::pass);
             return;
         }
-        var _ =
-                source().keep(now.view())
-                        .whenComplete((_, failure) -> {
-                            if (failure == null) {
-                                run(() -> keep(now, behind));
-                            } else {
-                                failed(failure, this::pass);
-                            }
-                        });
+        Callbacks.whenComplete(
+                source().keep(now.view()),
+                (_, failure) -> {
+                    if (failure == null) {
+                        run(() -> keep(now, behind));
+                    } else {
+                        failed(failure, this::pass);
+                    }
+                });
     }
 
     private synchronized long keptNanos() {

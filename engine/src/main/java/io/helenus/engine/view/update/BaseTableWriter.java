@@ -2,6 +2,7 @@ package io.helenus.engine.view.update;
 
 import io.helenus.engine.batchlog.BatchIds;
 import io.helenus.engine.batchlog.Batchlog;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replica.PartitionLocks;
 import io.helenus.engine.replica.PartitionLocks.Turn;
 import io.helenus.engine.replica.ViewMaintenance;
@@ -100,15 +101,15 @@ public final class BaseTableWriter implements ViewMaintenance {
     public CompletionStage<?> truncate(TableStore table) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         queues.enterAll(turn -> {
-            var _ =
-                    truncateAll(table)
-                            .whenComplete((_, failure) -> {
-                                turn.end(); // until now the rows could still be read
-                                boolean _ =
-                                        failure == null
-                                                ? done.complete(null)
-                                                : done.completeExceptionally(failure);
-                            });
+            Callbacks.whenComplete(
+                    truncateAll(table),
+                    (_, failure) -> {
+                        turn.end(); // until now the rows could still be read
+                        boolean _ =
+                                failure == null
+                                        ? done.complete(null)
+                                        : done.completeExceptionally(failure);
+                    });
         });
         return done;
     }
