@@ -14,8 +14,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives others what this node keeps for them, before it leaves its cluster: logged batches are written, and hints
-/// delivered, or kept on by another node. At the end the other nodes fsync what they have received.
+/// Drains this node's batchlog and hints before it leaves the cluster. Batches are replayed, and hints are replayed or
+/// handed to another node. At the end the other nodes fsync what they have received.
 final class DecommissionHandover {
     private static final Logger LOG = LoggerFactory.getLogger(DecommissionHandover.class);
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -75,8 +75,8 @@ final class DecommissionHandover {
         if (now - complainNanos >= 0) {
             complainNanos = now + COMPLAIN_NANOS;
             LOG.warn(
-                    "This node leaves when others have what it keeps for them: {}",
-                    batchlog.isEmpty() ? hints.pending() : "logged batches");
+                    "Decommission is waiting for hint and batchlog replay; pending: {}",
+                    batchlog.isEmpty() ? hints.pending() : "batchlog entries");
         }
         batchlog.look();
         timer.after(LOOK_NANOS, this::look);

@@ -95,7 +95,7 @@ public final class ReplicaServer {
                     from,
                     message,
                     BEHIND,
-                    "%s knows the cluster up to epoch %d, and rows were moved since"
+                    "Coordinator %s is at metadata epoch %d, and token ranges have moved since"
                             .formatted(from, message.epoch()));
         } else if (message.epoch() > epochs.epoch()) {
             admission
@@ -214,12 +214,12 @@ public final class ReplicaServer {
                             }
                         });
         if (!isBeingKept) {
-            request.refused(NOT_KEPT, "No more writes are kept here for " + write.host());
+            request.refused(NOT_KEPT, "This node is not accepting hints for host " + write.host());
         }
     }
 
     private static IllegalStateException notKept() {
-        return new IllegalStateException("The write cannot be kept here");
+        return new IllegalStateException("Failed to store the hint");
     }
 
     private void read(ReplicaRequest request) {
@@ -270,7 +270,9 @@ public final class ReplicaServer {
                         ? storage.table(new UUID(payload.getLong(), payload.getLong()))
                         : null;
         if (table == null) {
-            request.failed(new IllegalArgumentException("There is no such table"));
+            request.failed(
+                    new IllegalArgumentException(
+                            "The table to truncate does not exist on this node"));
             return;
         }
         Callbacks.whenComplete(

@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes what should have been written some time ago to those who have its rows now: logged batches that their
-/// coordinators have left, and hints for nodes whose rows have gone elsewhere. Any thread; nothing waits.
+/// Writes replayed mutations to their current replicas: batchlog entries that their coordinators did not finish, and
+/// hints whose target no longer owns the rows. Any thread; nothing blocks.
 public final class ReplayWriter {
     private static final UUID PAXOS_TABLE = SystemSchema.paxos().id();
 
@@ -187,7 +187,7 @@ public final class ReplayWriter {
 
         @Override
         public void failed(Throwable failure) {
-            LOG.debug("What is late cannot be written yet", failure);
+            LOG.debug("Hint or batchlog replay failed; it will be retried", failure);
             settled(false);
         }
 
@@ -198,7 +198,7 @@ public final class ReplayWriter {
 
         @Override
         public void failed(CqlException failure) {
-            LOG.debug("What is late cannot be written yet", failure);
+            LOG.debug("Hint or batchlog replay failed; it will be retried", failure);
         }
 
         @Override

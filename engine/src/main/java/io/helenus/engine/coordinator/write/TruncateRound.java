@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Takes the rows of a table away on all nodes, which have to be up: one that is not would bring them back.
+/// Truncates a table on all nodes. All must be up: a node that missed the truncation would resurrect the rows.
 public final class TruncateRound implements ResponseHandler {
     private final ReplicaClient calls;
     private final ReplicaWriter writes;
