@@ -49,6 +49,12 @@
 /// The log is periodically rewritten as the identity and a snapshot: write a temporary file, fsync it, rename it, and fsync
 /// the directory.
 ///
+/// # `joining`
+///
+/// An empty file. It exists from before a new node copies its cluster's metadata until the node sees itself
+/// registered there. With it, a node that is missing from its own log resumes joining; without it, the node was
+/// removed and does not start.
+///
 /// # `anchor`, `anchor.stamp`, `restored`
 ///
 /// In a cluster of several nodes, `anchor` is rewritten at each epoch, and `anchor.stamp` then gets one line:

@@ -12,6 +12,7 @@ import io.helenus.engine.cluster.metadata.MetadataEnvironment;
 import io.helenus.engine.cluster.metadata.MetadataService;
 import io.helenus.engine.cluster.metadata.RestoreGuard;
 import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.metadatalog.JoinMarker;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.MetadataHistory;
 import io.helenus.engine.metadatalog.MetadataLog;
@@ -68,6 +69,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
 
     private final NodeOptions options;
     private final MetadataLog log;
+    private final JoinMarker joinMarker;
     private final MetadataHistory history;
     private final NodeIdentity identity;
     private final RandomGenerator random;
@@ -97,6 +99,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         this.history = history;
         this.identity = identity;
         this.random = random;
+        joinMarker = new JoinMarker(files);
         owner = new ReportingScheduler(NodeThreads.factory("helenus-metadata"));
         owner.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         timer = NodeThreads.timer(owner);
@@ -215,7 +218,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             requireNode();
             requireSameLocation();
             restoreGuard.check();
-            if (service.state().nodes().size() == 1) {
+            if (!joinMarker.isSet() && service.state().nodes().size() == 1) {
                 updateAddresses();
                 Outcome _ = await(service.propose(ClusterPlans.placeRows()), WAIT_SECONDS);
             }
@@ -285,7 +288,9 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     }
 
     private void requireNode() throws IOException {
-        if (service.state().node(identity.hostId()) == null) {
+        if (service.state().node(identity.hostId()) != null) {
+            joinMarker.clear();
+        } else if (!joinMarker.isSet()) {
             throw new IOException(
                     ("Data directory %s belongs to node %s, which is not in cluster '%s' (any more); a new"
                                     + " node needs an empty directory")
@@ -298,6 +303,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
 
     /// Makes a cluster of this node alone.
     void create() throws IOException {
+        joinMarker.clear();
         ClusterNode first = joining().withTokens(firstTokens());
         ClusterState state =
                 ClusterState.ofSingleNode(options.clusterName(), first, history.schema());
@@ -368,7 +374,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         ClusterOptions cluster = options.cluster();
         return !cluster.seedNames().isEmpty()
                 || cluster.seeds().stream().anyMatch(seed -> state == null || !seed.equals(self()))
-                || (state != null && state.nodes().size() > 1);
+                || (state != null && (state.nodes().size() > 1 || joinMarker.isSet()));
     }
 
     private ClusterPlans.Joining joining() {
@@ -408,6 +414,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     ///
     /// @throws IOException if they do not tell, or it is another cluster than the one that is wanted
     void join(Collection<Endpoint> contacts) throws IOException {
+        joinMarker.set();
         ClusterState state = await(service.join(contacts, nanos(WAIT_SECONDS)), WAIT_SECONDS);
         if (!state.name().equals(options.clusterName())) {
             throw new IOException(
@@ -525,6 +532,11 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                                 .formatted(hostId, after.name()));
             }
             return;
+        }
+        try {
+            joinMarker.clear();
+        } catch (IOException e) {
+            LOG.warn("Cannot delete the join marker; retrying at the next metadata change", e);
         }
         if (after.nodes().size() > 1) {
             announcer.announce();

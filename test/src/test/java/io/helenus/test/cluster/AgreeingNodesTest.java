@@ -267,6 +267,14 @@ final class AgreeingNodesTest {
                 .hasMessageContaining("Address %s belongs to node", address(2))
                 .hasMessageContaining("removenode");
         assertThat(one.state().nodes()).hasSize(2);
+
+        // It stopped with the cluster's metadata but unregistered, as a node does that is killed
+        // while it joins.
+        start(2, 1).awaitBothLive(one);
+        GossipingNode resumed = startIn(directory.resolve("new"), 3, Clock.systemUTC(), 1);
+        assertThat(resumed.state().nodes()).hasSize(3);
+        resumed.execute(Keyspaces.create("after_resuming"));
+        assertSame(one, resumed);
     }
 
     @Test
