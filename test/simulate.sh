@@ -1,24 +1,25 @@
 #!/usr/bin/env bash
-# Whole clusters in one thread: stories of nodes in which everything fails that may fail. A run is determined by its
-# seed; the package-infos of io.helenus.test.simulation and io.helenus.test.simulation.data have more.
+# Deterministic simulation of whole clusters under faults. A run is determined by its seed. The package-infos of
+# io.helenus.test.simulation and io.helenus.test.simulation.data describe what is simulated and checked.
 #
-# Nodes that agree on schema and members:
+# Metadata (agreement on schema and membership):
 #
-#   test/simulate.sh --seed N                        one story, told in full
-#   test/simulate.sh [--first-seed N] [--seeds N]    many; one line for every hundred
-#                    [--bug WORDS]                   with a mistake planted that has WORDS in its name
+#   test/simulate.sh --seed N                        one scenario, with its whole trace
+#   test/simulate.sh [--first-seed N] [--seeds N]    many; prints one line for every hundred
+#                    [--bug WORDS]                   with the injected bug that has WORDS in its name
 #
-# Nodes that keep rows for clients:
+# Data path:
 #
-#   test/simulate.sh data --seed N                   one story, told in full
+#   test/simulate.sh data --seed N                   one scenario, with its whole trace
 #   test/simulate.sh data [--first-seed N] [--seeds N]
-#                    [--file FILE]                   goes on behind the seeds that are noted there, and notes its own
-#                    [--kind KIND]                   only those in which nodes crash all the time (crashes), or join
-#                                                    and leave (moves), or the keyspace gets other replicas
-#                                                    (relocations), or replicas miss many writes (differences)
-#   test/simulate.sh data --mistake WORDS            with mistakes planted that have WORDS in their names
+#                    [--file FILE]                   resumes after the seed saved in FILE, and saves its progress there
+#                    [--kind KIND]                   only scenarios with constant crashes (crashes), topology changes
+#                                                    (moves), replication changes (relocations) or many lost writes
+#                                                    (differences)
+#   test/simulate.sh data --bug WORDS|all            checks the seed of each injected bug with WORDS in its name, and
+#                                                    searches for a new one if it is no longer valid
 #
-# Ends with 1 if a story fails (or a planted mistake is not found), with 2 if the command line is wrong.
+# Exits with 1 if a scenario fails or an injected bug is not found, and with 2 if the command line is wrong.
 set -eu
 cd "${BASH_SOURCE[0]%/*}/.."
 . test/bench/java.sh
@@ -27,7 +28,7 @@ if [ "${1:-}" = data ]; then
   program=data.DataProgram
   shift
 fi
-# Most of what a few hundred stories cost would be the JVM's second compiler; in a long run it pays.
+# The optimizing compiler would dominate the cost of a few hundred scenarios; it pays off in a long run.
 compiler=-XX:TieredStopAtLevel=1
 case " $* " in *" --file "*) compiler=-XX:TieredStopAtLevel=4 ;; esac
 exec "$java" @conf/jvm.options -Xmx512m -XX:-UseParallelGC -XX:+UseSerialGC -XX:MaxNewSize=256m "$compiler" \

@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// What is to happen, and when. What comes at the same time comes in the order in which it was added: alike in every run.
-/// A binary heap over plain arrays, as a story has hundreds of thousands of events.
+/// A binary heap over plain arrays, as a scenario has hundreds of thousands of events.
 final class EventQueue {
     private static final int FIRST_CAPACITY = 256;
 

@@ -29,13 +29,13 @@ final class MetadataCluster {
     final Simulation simulation;
     final SimulatedNetwork network;
     final LogChecker checker;
-    final PlantedBug bug;
+    final MetadataBug bug;
     final AgreementSettings settings;
     final List<MetadataNode> nodes = new ArrayList<>();
     private final TreeMap<Endpoint, MetadataNode> byEndpoint = new TreeMap<>();
     private @Nullable Listener listener;
 
-    MetadataCluster(Simulation simulation, int count, PlantedBug bug) {
+    MetadataCluster(Simulation simulation, int count, MetadataBug bug) {
         this.simulation = simulation;
         this.bug = bug;
         network = new SimulatedNetwork(simulation, count);

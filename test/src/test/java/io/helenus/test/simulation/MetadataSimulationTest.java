@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// The agreement on metadata under all faults; and that mistakes planted in it are found.
+/// The agreement on metadata under all faults; and that bugs injected in it are found.
 final class MetadataSimulationTest {
     private static final boolean THOROUGH = Boolean.getBoolean("helenus.thorough");
     private static final long SEEDS =
@@ -21,34 +21,34 @@ final class MetadataSimulationTest {
     private static final long REPORT_EVERY = 1_000;
     private static final @Nullable Long ONE_SEED = Long.getLong("helenus.seed");
 
-    static Stream<PlantedBug> planted() {
-        return PlantedBug.all().stream();
+    static Stream<MetadataBug> bugs() {
+        return MetadataBug.all().stream();
     }
 
     @Test
-    void allAgreeAfterEveryStory() {
+    void allAgreeAfterEveryScenario() {
         if (ONE_SEED != null) {
             tell(ONE_SEED);
             return;
         }
-        Stories stories = new Stories();
-        stories.run(
+        MetadataScenarios scenarios = new MetadataScenarios();
+        scenarios.run(
                 FIRST_SEED,
                 SEEDS,
                 seed -> {
                     if (seed % REPORT_EVERY == 0) {
-                        System.out.printf("metadata: up to seed %d: %s%n", seed, stories);
+                        System.out.printf("metadata: up to seed %d: %s%n", seed, scenarios);
                     }
                 });
         System.out.printf(
-                "metadata: seeds %d to %d: %s%n", FIRST_SEED, FIRST_SEED + SEEDS - 1, stories);
+                "metadata: seeds %d to %d: %s%n", FIRST_SEED, FIRST_SEED + SEEDS - 1, scenarios);
     }
 
     @Test
     void aRestoredMemberNeverForksTheLog() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS / 10; seed++) {
-            MetadataStory story = new MetadataStory(seed, PlantedBug.NONE, false);
-            assertThatCode(() -> story.runWithRestores(true))
+            MetadataScenario scenario = new MetadataScenario(seed, MetadataBug.NONE, false);
+            assertThatCode(() -> scenario.runWithRestores(true))
                     .as("seed %d", seed)
                     .doesNotThrowAnyException();
         }
@@ -59,7 +59,7 @@ final class MetadataSimulationTest {
         assertThatThrownBy(
                         () -> {
                             for (long seed = 1; seed <= 50; seed++) {
-                                new MetadataStory(seed, PlantedBug.NONE, false)
+                                new MetadataScenario(seed, MetadataBug.NONE, false)
                                         .runWithRestores(false);
                             }
                         })
@@ -67,40 +67,40 @@ final class MetadataSimulationTest {
     }
 
     private static void tell(long seed) {
-        MetadataStory story = new MetadataStory(seed, PlantedBug.NONE, true);
+        MetadataScenario scenario = new MetadataScenario(seed, MetadataBug.NONE, true);
         try {
-            story.run();
+            scenario.run();
         } finally {
-            System.out.println(story.wholeTrace());
-            System.out.println(story.checker());
+            System.out.println(scenario.wholeTrace());
+            System.out.println(scenario.checker());
         }
     }
 
     @Test
     @Tag("ci")
-    void aFreshStoryEndsWellToo() {
+    void aFreshSeedPasses() {
         long seed = System.nanoTime();
         System.out.println("metadata: fresh seed " + seed);
-        new Stories().run(seed, 1, _ -> {});
+        new MetadataScenarios().run(seed, 1, _ -> {});
     }
 
     @Test
     void theSameSeedGivesTheSameMessages() {
         for (long seed = 1; seed <= 3; seed++) {
-            long first = new MetadataStory(seed, PlantedBug.NONE, false).run();
-            long second = new MetadataStory(seed, PlantedBug.NONE, true).run();
-            long other = new MetadataStory(seed + 1, PlantedBug.NONE, false).run();
+            long first = new MetadataScenario(seed, MetadataBug.NONE, false).run();
+            long second = new MetadataScenario(seed, MetadataBug.NONE, true).run();
+            long other = new MetadataScenario(seed + 1, MetadataBug.NONE, false).run();
             assertThat(second).as("trace hash of seed %d", seed).isEqualTo(first);
             assertThat(other).isNotEqualTo(first);
         }
     }
 
     @ParameterizedTest
-    @MethodSource("planted")
+    @MethodSource("bugs")
     @Tag("ci")
-    void aPlantedBugIsFound(PlantedBug bug) {
+    void anInjectedBugIsFound(MetadataBug bug) {
         long first = THOROUGH ? 1 : bug.firstSeed();
-        Simulation.Failure found = Stories.find(bug, first, bug.seedsMax());
+        Simulation.Failure found = MetadataScenarios.find(bug, first, bug.seedsMax());
         assertThat(found).as("with %d seeds", bug.seedsMax()).isNotNull();
         System.out.printf("metadata: %s: %s%n", bug, found == null ? "" : found.getMessage());
     }

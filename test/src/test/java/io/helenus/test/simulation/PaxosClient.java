@@ -43,7 +43,7 @@ final class PaxosClient {
     /// @param quorum how many have to answer
     PaxosClient(
             Simulation simulation,
-            PaxosMistake mistake,
+            PaxosBug bug,
             List<PaxosReplica> replicas,
             int quorum,
             Register register,
@@ -51,8 +51,8 @@ final class PaxosClient {
             int requests,
             double lossRate) {
         this.simulation = simulation;
-        rules = mistake.rules();
-        repeatsBallots = mistake.repeatsBallots();
+        rules = bug.rules();
+        repeatsBallots = bug.repeatsBallots();
         this.replicas = replicas;
         this.quorum = quorum;
         this.register = register;

@@ -24,7 +24,7 @@ final class PaxosReplica {
         }
 
         Stored write(Proposal proposal) {
-            if (proposal.isNothing()) { // only by mistake
+            if (proposal.isNothing()) { // only by bug
                 return with(ballots.commit(proposal.ballot()));
             }
             ByteBuffer change = ByteBuffer.wrap(proposal.change());

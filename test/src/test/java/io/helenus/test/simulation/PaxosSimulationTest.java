@@ -9,37 +9,37 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Conditional writes over replicas under all faults; and that mistakes planted in them are found.
+/// Conditional writes over replicas under all faults; and that bugs injected in them are found.
 final class PaxosSimulationTest {
     private static final long SEEDS = Effort.tries(5_000, 1_000_000);
-    private static final long MISTAKE_SEEDS = 4 * SEEDS;
+    private static final long BUG_SEEDS = 4 * SEEDS;
     private static final long FIRST_SEED = Long.getLong("helenus.simulation.first-seed", 1);
 
-    static Stream<PaxosMistake> mistakes() {
-        return PaxosMistake.all().stream();
+    static Stream<PaxosBug> bugs() {
+        return PaxosBug.all().stream();
     }
 
     @Test
-    void oneOrderExplainsWhatClientsWereTold() {
+    void resultsAreLinearizable() {
         long changes = 0;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             changes += run(seed);
         }
         assertThat(changes).isGreaterThan(SEEDS);
-        System.out.printf("paxos: %d stories, %d changes%n", SEEDS, changes);
+        System.out.printf("paxos: %d scenarios, %d changes%n", SEEDS, changes);
     }
 
     @Test
     @Tag("ci")
-    void aFreshStoryEndsWellToo() {
+    void aFreshSeedPasses() {
         assertThat(run(System.nanoTime())).isNotNegative();
     }
 
     private static int run(long seed) {
         try {
-            return new PaxosStory(seed, PaxosMistake.NONE, false).run();
+            return new PaxosScenario(seed, PaxosBug.NONE, false).run();
         } catch (Simulation.Failure first) {
-            PaxosStory again = new PaxosStory(seed, PaxosMistake.NONE, true);
+            PaxosScenario again = new PaxosScenario(seed, PaxosBug.NONE, true);
             try {
                 again.run();
             } catch (Simulation.Failure same) {
@@ -50,18 +50,18 @@ final class PaxosSimulationTest {
     }
 
     @ParameterizedTest
-    @MethodSource("mistakes")
+    @MethodSource("bugs")
     @Tag("ci")
-    void aPlantedMistakeIsFound(PaxosMistake mistake) {
+    void anInjectedBugIsFound(PaxosBug bug) {
         String found = null;
-        for (long seed = 1; found == null && seed <= MISTAKE_SEEDS; seed++) {
+        for (long seed = 1; found == null && seed <= BUG_SEEDS; seed++) {
             try {
-                int _ = new PaxosStory(seed, mistake, false).run();
+                int _ = new PaxosScenario(seed, bug, false).run();
             } catch (Simulation.Failure failure) {
                 found = failure.getMessage();
             }
         }
-        assertThat(found).as("with %d seeds", MISTAKE_SEEDS).isNotNull();
-        System.out.printf("paxos: %s: %s%n", mistake, found);
+        assertThat(found).as("with %d seeds", BUG_SEEDS).isNotNull();
+        System.out.printf("paxos: %s: %s%n", bug, found);
     }
 }

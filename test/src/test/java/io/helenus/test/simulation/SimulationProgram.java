@@ -3,12 +3,12 @@ package io.helenus.test.simulation;
 import java.util.List;
 import java.util.Locale;
 
-/// Stories outside of a test, for `test/simulate.sh`: one with all that happens in it, or many. Ends
+/// Scenarios outside of a test, for `test/simulate.sh`: one with all that happens in it, or many. Ends
 /// with 1 if one fails.
 final class SimulationProgram {
     private static final String USAGE =
             """
-            test/simulate.sh --seed N                        tells one story in full
+            test/simulate.sh --seed N                        tells one scenario in full
             test/simulate.sh [--first-seed N] [--seeds N]    runs many, of 1 and 200 if not said otherwise
                              --bug WORDS                     with this mistake planted
             """;
@@ -19,7 +19,7 @@ final class SimulationProgram {
     private boolean one;
     private long firstSeed = 1;
     private long seeds = 200;
-    private PlantedBug bug = PlantedBug.NONE;
+    private MetadataBug bug = MetadataBug.NONE;
 
     private SimulationProgram(List<String> arguments) {
         for (int i = 0; i < arguments.size(); i += 2) {
@@ -49,51 +49,51 @@ final class SimulationProgram {
         }
     }
 
-    private static PlantedBug bug(String words) {
-        return PlantedBug.all().stream()
+    private static MetadataBug bug(String words) {
+        return MetadataBug.all().stream()
                 .filter(each -> each.name().toLowerCase(Locale.ROOT).contains(words))
                 .findFirst()
                 .orElseThrow(() ->
                         new IllegalArgumentException(
-                                "--bug is a part of one of " + PlantedBug.all()));
+                                "--bug is a part of one of " + MetadataBug.all()));
     }
 
     private boolean run() {
         if (one) {
             return tell();
         }
-        return bug.equals(PlantedBug.NONE) ? many() : find();
+        return bug.equals(MetadataBug.NONE) ? many() : find();
     }
 
     private boolean tell() {
-        MetadataStory story = new MetadataStory(seed, bug, true);
+        MetadataScenario scenario = new MetadataScenario(seed, bug, true);
         boolean good = false;
         try {
-            long hash = story.run();
-            System.out.println(story.wholeTrace());
-            System.out.printf("seed %d ends well, trace hash %016x%n", seed, hash);
+            long hash = scenario.run();
+            System.out.println(scenario.wholeTrace());
+            System.out.printf("seed %d passes, trace hash %016x%n", seed, hash);
             good = true;
         } catch (AssertionError | RuntimeException e) {
-            System.out.println(story.wholeTrace());
+            System.out.println(scenario.wholeTrace());
             System.out.printf("seed %d: %s%n", seed, e);
         }
-        System.out.println(story.checker());
+        System.out.println(scenario.checker());
         return good;
     }
 
     private boolean many() {
-        Stories stories = new Stories();
+        MetadataScenarios scenarios = new MetadataScenarios();
         long start = System.nanoTime();
         try {
-            stories.run(
+            scenarios.run(
                     firstSeed,
                     seeds,
                     passed -> {
                         boolean last = passed == firstSeed + seeds - 1;
                         if (last || (passed - firstSeed + 1) % REPORT_EVERY == 0) {
                             System.out.printf(
-                                    "seeds %d to %d end well, %d ms: %s%n",
-                                    firstSeed, passed, millisSince(start), stories);
+                                    "seeds %d to %d pass, %d ms: %s%n",
+                                    firstSeed, passed, millisSince(start), scenarios);
                         }
                     });
             return true;
@@ -105,7 +105,7 @@ final class SimulationProgram {
 
     private boolean find() {
         long start = System.nanoTime();
-        Simulation.Failure found = Stories.find(bug, firstSeed, seeds);
+        Simulation.Failure found = MetadataScenarios.find(bug, firstSeed, seeds);
         System.out.printf(
                 "%s: %s, %d ms%n",
                 bug,

@@ -1,43 +1,44 @@
-/// Whole clusters in one thread: many nodes, virtual time, one seed. A run is determined by its seed
-/// alone, so a failure is a seed, and the same seed gives the same run again, message by message.
+/// Deterministic simulation of metadata agreement, gossip and Paxos: many nodes on one thread, in virtual time. The
+/// seed alone determines a run, so a failing seed reproduces its failure message by message.
+/// [io.helenus.test.simulation.data] simulates the data path on the same network and clock.
 ///
-/// | class               | what it is                                                              |
-/// |---------------------|-------------------------------------------------------------------------|
-/// | `Simulation`        | time, events, randomness, the trace and its hash                        |
-/// | `SimulatedNetwork`  | loses, delays, doubles and reorders messages; cuts links, one way, too  |
-/// | `SimulatedDisk`     | takes time to force; a crash loses what was not forced, or a part of    |
-/// |                     | it; a force may fail; may be full for a while                           |
-/// | `MetadataNode`      | one node: what survives a crash, and its process                        |
-/// | `MetadataProcess`   | gossip and agreement of a node until it crashes, and their driver       |
-/// | `MetadataCluster`   | the nodes of a run and what is sent between them                        |
-/// | `SchemaClients`     | statements that contradict each other                                   |
-/// | `MetadataStory`     | what clients, operators and fate do to them, and the quiet end          |
-/// | `Ambush`            | faults right after certain steps of the agreement                       |
-/// | `LogChecker`        | what must hold, looked at whenever a node learns or answers something   |
-/// | `PlantedBug`        | mistakes that have to be found                                          |
-/// | `Stories`           | many of them, and what happened in all                                  |
-/// | `PaxosStory`        | a partition with its replicas, and clients that change it with IF       |
-/// | `PaxosMistake`      | mistakes that have to be found in that                                  |
+/// | class               | role                                                                               |
+/// |---------------------|------------------------------------------------------------------------------------|
+/// | `Simulation`        | virtual time, the `EventQueue`, randomness, the trace and its hash                 |
+/// | `SimulatedNetwork`  | drops, delays, duplicates and reorders messages; cuts links, also one way          |
+/// | `SimulatedDisk`     | slow or failing fsync, a full disk; a crash loses all or part of the unsynced data |
+/// | `MetadataNode`      | one node: its durable state and its current process                                |
+/// | `MetadataProcess`   | runs a node's gossip and agreement until it crashes                                |
+/// | `MetadataCluster`   | the nodes of a run and the messages between them                                   |
+/// | `SchemaClients`     | send conflicting schema changes                                                    |
+/// | `MetadataScenario`  | one run: clients, operators and faults, then a period without faults               |
+/// | `MetadataScenarios` | runs a range of seeds and collects statistics                                      |
+/// | `Ambush`            | injects faults immediately after certain steps of the agreement                    |
+/// | `LogChecker`        | checks the invariants whenever a node learns an entry or responds                  |
+/// | `MetadataBug`       | injected bugs that the metadata scenarios must expose                              |
+/// | `PaxosScenario`     | LWTs of several `PaxosClient`s on one partition and its `PaxosReplica`s            |
+/// | `PaxosBug`          | injected bugs that the Paxos scenarios must expose                                 |
+/// | `SimulationProgram` | the command line of `test/simulate.sh`                                             |
 ///
-/// Nothing is delivered inline: what a node sends, writes or waits for comes back as an event. Each
-/// node has clocks of its own: a monotonic one that starts anywhere and may stand still, and a wall
-/// clock that is wrong and jumps. Limits of the agreement differ from story to story, and are small.
+/// Nothing is delivered inline: every send, write and wait completes as a later event. Each node has a monotonic clock
+/// that starts at an arbitrary value and may stall, and a wall clock that is skewed and jumps. The limits of the
+/// agreement protocol are small and vary with the seed.
 ///
-/// What must hold: no two nodes ever learn different entries of an epoch, or have different hashes at
-/// one. What a client was told to be committed is in the log exactly once; what it was told to be
-/// refused or unavailable is not there, and what was asked for before is never called unavailable. In the end all nodes have the same state, each of them can
-/// change it, and gossip has told all of them who is there and at which epoch.
+/// Some bugs matter only for a few milliseconds, so faults at random times expose them late or never. `Ambush` waits
+/// for those moments.
 ///
-/// Faults at random times found some planted mistakes only after hundreds of stories, two of them
-/// not at all: the moments in which such a mistake matters are a few milliseconds long. An ambush
-/// waits for them.
+/// # Invariants
 ///
-/// `mvn verify` runs 200 stories, `-Pthorough` 20 000; `-Dhelenus.simulation.seeds=N` and
-/// `-Dhelenus.simulation.first-seed=N` say which. A failure names its seed and ends with the last
-/// lines of its trace; `-Dhelenus.seed=N` runs that story alone and prints all of it.
-/// `test/simulate.sh` does the same without Maven.
+/// - No two nodes learn different entries, or have different hashes, at the same epoch.
+/// - A change reported as committed is in the log exactly once. One reported as refused or unavailable is not in it,
+///   and a change that was already proposed is never reported as unavailable.
+/// - At the end all nodes have the same state, each can change it, and each knows every node and its epoch by gossip.
 ///
-/// [io.helenus.test.simulation.data] has nodes that keep rows for clients, over the same network and time.
+/// # Running
+///
+/// `mvn verify` runs 200 metadata scenarios and `-Pthorough` 20,000; `-Dhelenus.simulation.seeds=N` and
+/// `-Dhelenus.simulation.first-seed=N` choose others. A failure names its seed and shows the end of its trace;
+/// `-Dhelenus.seed=N` runs that seed alone and prints the whole trace. `test/simulate.sh` does the same without Maven.
 @NullMarked
 package io.helenus.test.simulation;
 

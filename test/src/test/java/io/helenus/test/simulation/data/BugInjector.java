@@ -20,9 +20,17 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 
-/// Another copy of the product and of the simulation in this JVM, with a mistake compiled in.
+/// Another copy of the product and of the simulation in this JVM, with a bug compiled in.
 public final class BugInjector extends ClassLoader {
     private static final String OURS = "io.helenus.";
+    private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
+
+    /// Shared, so that the jars of the class path are indexed once.
+    private static final JavaFileManager CLASS_PATH =
+            COMPILER.getStandardFileManager(null, null, null);
+
+    /// A seed that fails with a bug and passes without it.
+    record Finding(long seed, String failure) {}
 
     private final Map<String, byte[]> compiled;
 
@@ -31,17 +39,28 @@ public final class BugInjector extends ClassLoader {
         this.compiled = compiled;
     }
 
-    /// @return what the stories find wrong; null if nothing
-    static @Nullable String find(InjectedBug mistake, long firstSeed) throws IOException {
-        BugInjector copy = new BugInjector(compile(mistake.className(), mistake.source(root())));
+    /// Runs random scenarios with the bug injected until one fails, and checks that it passes without the bug.
+    ///
+    /// @return null if all pass
+    /// @throws AssertionError if a scenario fails without the bug, too
+    static @Nullable Finding find(InjectedBug bug, ScenarioKind kind, long firstSeed, long seeds)
+            throws IOException {
+        BugInjector copy = new BugInjector(compile(bug.className(), bug.source(root())));
+        Object found;
         try {
-            return (String)
+            found =
                     copy.loadClass(BugSearch.class.getName())
-                            .getMethod("find", long.class, int.class, String.class)
-                            .invoke(null, firstSeed, mistake.seedsMax(), mistake.kind().name());
+                            .getMethod("find", long.class, long.class, String.class)
+                            .invoke(null, firstSeed, seeds, kind.name());
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("The stories cannot be told", e);
+            throw new IllegalStateException("Cannot run the simulation with '" + bug + "'", e);
         }
+        if (!(found instanceof Map.Entry<?, ?> entry)) {
+            return null;
+        }
+        long seed = (Long) entry.getKey();
+        new DataScenarios(ScenarioKind.ALL).run(seed, 1, _ -> {});
+        return new Finding(seed, (String) entry.getValue());
     }
 
     /// Runs one seed of a scenario with the bug injected.
@@ -58,35 +77,34 @@ public final class BugInjector extends ClassLoader {
         return Path.of(System.getProperty("helenus.root", "."));
     }
 
-    private static Map<String, byte[]> compile(String className, String source) throws IOException {
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    private static synchronized Map<String, byte[]> compile(String className, String source)
+            throws IOException {
         StringWriter complaints = new StringWriter();
         Map<String, ByteArrayOutputStream> written = new HashMap<>();
-        try (JavaFileManager files = new Memory(compiler, written)) {
-            boolean isCompiled =
-                    compiler.getTask(
-                                    complaints,
-                                    files,
-                                    null,
-                                    List.of(
-                                            "-proc:none",
-                                            "-nowarn",
-                                            "-Xlint:none",
-                                            "-classpath",
-                                            classPath()),
-                                    null,
-                                    List.of(new Source(className, source)))
-                            .call();
-            if (!isCompiled) {
-                throw new IllegalStateException(complaints.toString());
-            }
+        JavaFileManager files = new Memory(written);
+        boolean isCompiled =
+                COMPILER.getTask(
+                                complaints,
+                                files,
+                                null,
+                                List.of(
+                                        "-proc:none",
+                                        "-nowarn",
+                                        "-Xlint:none",
+                                        "-classpath",
+                                        classPath()),
+                                null,
+                                List.of(new Source(className, source)))
+                        .call();
+        if (!isCompiled) {
+            throw new IllegalStateException(complaints.toString());
         }
         Map<String, byte[]> classes = new HashMap<>();
         written.forEach((name, bytes) -> classes.put(name, bytes.toByteArray()));
         return classes;
     }
 
-    /// Surefire has its own way to say it.
+    /// Surefire passes the class path in a property of its own.
     private static String classPath() {
         return System.getProperty(
                 "surefire.test.class.path", System.getProperty("java.class.path"));
@@ -110,8 +128,8 @@ public final class BugInjector extends ClassLoader {
     private static final class Memory extends ForwardingJavaFileManager<JavaFileManager> {
         private final Map<String, ByteArrayOutputStream> written;
 
-        Memory(JavaCompiler compiler, Map<String, ByteArrayOutputStream> written) {
-            super(compiler.getStandardFileManager(null, null, null));
+        Memory(Map<String, ByteArrayOutputStream> written) {
+            super(CLASS_PATH);
             this.written = written;
         }
 
@@ -129,7 +147,7 @@ public final class BugInjector extends ClassLoader {
         }
     }
 
-    /// All that is ours is loaded anew: what was loaded before would go on without the mistake.
+    /// Reloads every Helenus class, because those loaded before are linked to the correct code.
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
         synchronized (getClassLoadingLock(name)) {

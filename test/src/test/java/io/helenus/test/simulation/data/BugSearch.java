@@ -1,24 +1,25 @@
 package io.helenus.test.simulation.data;
 
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Where [BugInjector] enters its copy of the stories.
+/// The entry point of [BugInjector] into its copy of the simulation. Only JDK types cross the class loaders.
 public final class BugSearch {
     private BugSearch() {}
 
-    /// Tells stories until one ends badly.
+    /// Runs scenarios until one fails.
     ///
-    /// @param kind name of the [ScenarioKind] of those that are told
-    /// @return how; null if all end well
-    public static @Nullable String find(long firstSeed, int seeds, String kind) {
+    /// @param kind name of a [ScenarioKind]; seeds of other kinds are skipped
+    /// @return the seed and its failure; null if all pass
+    public static Map.@Nullable Entry<Long, String> find(long firstSeed, long seeds, String kind) {
         for (long seed = firstSeed; seed < firstSeed + seeds; seed++) {
             try {
-                DataScenario story = new DataScenario(seed, false);
-                if (ScenarioKind.valueOf(kind).has(story)) {
-                    long _ = story.run();
+                DataScenario scenario = new DataScenario(seed, false);
+                if (ScenarioKind.valueOf(kind).has(scenario)) {
+                    long _ = scenario.run();
                 }
             } catch (AssertionError | RuntimeException e) {
-                return e.toString();
+                return Map.entry(seed, e.toString());
             }
         }
         return null;

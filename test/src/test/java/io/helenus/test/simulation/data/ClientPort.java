@@ -82,7 +82,7 @@ public final class ClientPort {
         } catch (CqlException e) {
             pending.failed(e);
         } catch (RuntimeException e) { // a client would get a server error
-            process.later(0, () -> process.fail(query + " meets a mistake", e));
+            process.later(0, () -> process.fail(query + " throws an unexpected exception", e));
         }
     }
 

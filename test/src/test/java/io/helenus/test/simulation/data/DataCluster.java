@@ -41,7 +41,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The nodes of a story, what all of them know, and the network between them.
+/// The nodes of a scenario, what all of them know, and the network between them.
 public final class DataCluster {
     public static final String KEYSPACE = "k";
     public static final int REPLICAS = 3;
@@ -235,7 +235,7 @@ public final class DataCluster {
         return node;
     }
 
-    /// Short, so that a story has many of them.
+    /// Short, so that a scenario has many of them.
     RequestTimeouts timeouts() {
         return new RequestTimeouts(
                 Duration.ofMillis(900),
@@ -432,7 +432,7 @@ public final class DataCluster {
         throw simulation.failure("after " + secondsMax + " s it does not hold: " + what);
     }
 
-    /// What requests wait for, for the story.
+    /// What requests wait for, for the scenario.
     void tellWaiting() {
         for (DataNode node : nodes) {
             NodeProcess process = node.process();

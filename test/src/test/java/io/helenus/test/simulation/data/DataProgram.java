@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.data;
 
+import io.helenus.test.simulation.data.InjectedBug.SeededBug;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,31 +8,31 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Stories outside of a test, for `test/simulate.sh data`: one with all that happens in it, or many. Ends with 1 if
-/// one fails.
+/// The command line of `test/simulate.sh data`. Exits with 1 if a scenario fails or an injected bug is not found.
 final class DataProgram {
     private static final String USAGE =
             """
-            test/simulate.sh data --seed N                        tells one story in full
-            test/simulate.sh data [--first-seed N] [--seeds N]    runs many, of 1 and 200 if not said otherwise
-                                  [--file FILE]                   goes on behind the seeds that are noted there,
-                                                                  and notes its own
-                                  [--kind KIND]                   only those in which nodes crash all the time
-                                                                  (crashes), or join and leave (moves), or the
-                                                                  keyspace gets other replicas (relocations), or
-                                                                  replicas miss many writes (differences)
-            test/simulate.sh data --mistake WORDS [--first-seed N]
-                                                                  looks for planted mistakes that have WORDS in
-                                                                  their names
+            test/simulate.sh data --seed N                        runs one scenario and prints its trace
+            test/simulate.sh data [--first-seed N] [--seeds N]    runs many; by default 200, from seed 1
+                                  [--file FILE]                   resumes after the seed saved in FILE, and saves
+                                                                  its progress there
+                                  [--kind KIND]                   only scenarios with constant crashes (crashes),
+                                                                  topology changes (moves), replication changes
+                                                                  (relocations) or many lost writes (differences)
+            test/simulate.sh data --bug WORDS|all [--first-seed N] [--seeds N]
+                                                                  checks the seed of each injected bug with WORDS
+                                                                  in its name, and searches for a new one (by
+                                                                  default in 2000 seeds) if it is no longer valid
             """;
     private static final int REPORT_EVERY = 100;
-    private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final long SEEDS = 200;
+    private static final long SEARCH_SEEDS = 2_000;
 
     private @Nullable Long seed;
     private long firstSeed = 1;
-    private long seeds = 200;
+    private @Nullable Long seeds;
     private @Nullable Path file;
-    private @Nullable String mistake;
+    private @Nullable String bug;
     private ScenarioKind kind = ScenarioKind.ALL;
 
     private DataProgram(List<String> arguments) {
@@ -46,7 +47,7 @@ final class DataProgram {
                 case "--first-seed" -> firstSeed = number(option, value);
                 case "--seeds" -> seeds = number(option, value);
                 case "--file" -> file = Path.of(value);
-                case "--mistake" -> mistake = value;
+                case "--bug", "--mistake" -> bug = value;
                 case "--kind" -> kind = kind(value);
                 default -> throw new IllegalArgumentException("unknown option " + option);
             }
@@ -72,26 +73,39 @@ final class DataProgram {
     }
 
     private boolean run() throws IOException {
-        if (mistake != null) {
-            return find(mistake);
+        if (bug != null) {
+            return find(bug);
         }
         return seed == null ? many() : tell(seed);
     }
 
+    /// Tries the recorded seed of each bug first, and searches only if it no longer exposes the bug.
     private boolean find(String words) throws IOException {
+        List<SeededBug> bugs =
+                InjectedBug.seeded().stream()
+                        .filter(each -> words.equals("all") || each.bug().name().contains(words))
+                        .toList();
+        if (bugs.isEmpty()) {
+            System.out.printf(
+                    "No injected bug has '%s' in its name: %s%n", words, InjectedBug.seeded());
+            return false;
+        }
+        long count = seeds == null ? SEARCH_SEEDS : seeds;
         boolean areFound = true;
-        for (InjectedBug each : InjectedBug.all()) {
-            if (each.name().contains(words)) {
-                long start = System.nanoTime();
-                String found = BugInjector.find(each, firstSeed);
-                areFound &= found != null;
+        for (SeededBug each : bugs) {
+            BugInjector.Finding found =
+                    BugInjector.find(each.bug(), ScenarioKind.ALL, each.seed(), 1);
+            if (found != null) {
                 System.out.printf(
-                        "%s: %s, %d ms%n",
-                        each,
-                        found == null
-                                ? "not found with %d seeds".formatted(each.seedsMax())
-                                : found,
-                        (System.nanoTime() - start) / NANOS_PER_MILLI);
+                        "%s: seed %d is still valid: %s%n", each, found.seed(), found.failure());
+                continue;
+            }
+            found = BugInjector.find(each.bug(), each.kind(), firstSeed, count);
+            if (found == null) {
+                areFound = false;
+                System.out.printf("%s: not found in %d seeds from %d%n", each, count, firstSeed);
+            } else {
+                System.out.printf("%s: NEW SEED %d: %s%n", each, found.seed(), found.failure());
             }
         }
         return areFound;
@@ -103,16 +117,16 @@ final class DataProgram {
     }
 
     private static boolean tell(long seed) {
-        DataScenario story = new DataScenario(seed, true);
+        DataScenario scenario = new DataScenario(seed, true);
         boolean isGood = false;
         String end;
         try {
-            end = "ends well, trace hash %016x".formatted(story.run());
+            end = "passes, trace hash %016x".formatted(scenario.run());
             isGood = true;
         } catch (AssertionError | RuntimeException e) {
             end = e.toString();
         }
-        System.out.println(story.told());
+        System.out.println(scenario.told());
         System.out.printf("seed %d: %s%n", seed, end);
         return isGood;
     }
@@ -122,15 +136,15 @@ final class DataProgram {
         if (notes != null && Files.exists(notes)) {
             firstSeed = number(notes.toString(), Files.readString(notes).strip()) + 1;
         }
-        DataScenarios stories = new DataScenarios(kind);
-        long last = firstSeed + seeds - 1;
+        DataScenarios scenarios = new DataScenarios(kind);
+        long last = firstSeed + (seeds == null ? SEEDS : seeds) - 1;
         try {
             for (long from = firstSeed; from <= last; from += REPORT_EVERY) {
                 long to = Math.min(last, from + REPORT_EVERY - 1);
-                stories.run(from, to - from + 1, _ -> {});
+                scenarios.run(from, to - from + 1, _ -> {});
                 System.out.printf(
-                        "seeds %d to %d end well, %d ms of processors: %s%n",
-                        firstSeed, to, processorMillis(), stories);
+                        "seeds %d to %d pass, %d ms of CPU: %s%n",
+                        firstSeed, to, processorMillis(), scenarios);
                 if (notes != null) {
                     Files.writeString(notes, to + "\n");
                 }

@@ -22,7 +22,7 @@ final class DataScenario {
     /// Until all have heard of the last restart: who does counts the node as down for a moment.
     private static final long RUMOUR_NANOS = 5 * SECOND;
 
-    /// Some things happen only with every so many seeds: then the others have the stories that they had before.
+    /// Some things happen only with every so many seeds: then the others have the scenarios that they had before.
     private static final int KINDS_OF_SEEDS = 8;
 
     private static final int RELOCATING = 0;
@@ -78,7 +78,7 @@ final class DataScenario {
         reader = new QuietReader(cluster);
     }
 
-    /// Not all kinds in all stories: so there are more of each.
+    /// Not all kinds in all scenarios: so there are more of each.
     private static List<Clients> clients(
             DataCluster cluster, int kinds, boolean areReplicasDifferent) {
         List<Clients> all =
@@ -100,10 +100,10 @@ final class DataScenario {
     ///
     /// @return a hash of all that has happened
     long run() {
-        FutureTask<Long> story = new FutureTask<>(this::tell);
-        new Thread(story, "story").start();
+        FutureTask<Long> scenario = new FutureTask<>(this::tell);
+        new Thread(scenario, "scenario").start();
         try {
-            return story.get();
+            return scenario.get();
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         } catch (ExecutionException e) {

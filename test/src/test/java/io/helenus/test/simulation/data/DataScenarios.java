@@ -3,17 +3,17 @@ package io.helenus.test.simulation.data;
 import io.helenus.test.simulation.Simulation;
 import java.util.function.LongConsumer;
 
-/// Many stories, one after the other, and what clients did in all of them.
+/// Many scenarios, one after the other, and what clients did in all of them.
 final class DataScenarios {
     private final ScenarioKind kind;
-    private long stories;
+    private long scenarios;
     private long requests;
 
     DataScenarios(ScenarioKind kind) {
         this.kind = kind;
     }
 
-    /// @param after told each seed whose story has ended well
+    /// @param after told each seed whose scenario has passed
     /// @throws AssertionError if one does not, with the last lines of its trace
     void run(long firstSeed, long count, LongConsumer after) {
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
@@ -23,12 +23,12 @@ final class DataScenarios {
     }
 
     private void run(long seed) {
-        DataScenario story = new DataScenario(seed, false);
-        if (!kind.has(story)) {
+        DataScenario scenario = new DataScenario(seed, false);
+        if (!kind.has(scenario)) {
             return;
         }
         try {
-            long _ = story.run();
+            long _ = scenario.run();
         } catch (Simulation.Failure first) {
             DataScenario again = new DataScenario(seed, true);
             try {
@@ -36,14 +36,14 @@ final class DataScenarios {
             } catch (Simulation.Failure same) {
                 throw new AssertionError(again.lastLines() + "\n" + same.getMessage(), same);
             }
-            throw first; // which is a failure in itself: the same seed gives another story
+            throw first; // which is a failure in itself: the same seed gives another scenario
         }
-        stories++;
-        requests += story.requests();
+        scenarios++;
+        requests += scenario.requests();
     }
 
     @Override
     public String toString() {
-        return "%d stories, %d requests".formatted(stories, requests);
+        return "%d scenarios, %d requests".formatted(scenarios, requests);
     }
 }

@@ -4,9 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.helenus.test.simulation.data.InjectedBug.SeededBug;
 import io.helenus.testing.Effort;
 import java.io.IOException;
-import java.util.stream.Stream;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -15,16 +16,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;
 
-/// Nodes with their rows under all faults.
+/// Random scenarios of the data path under all faults, and the injected bugs that they must expose.
 final class DataSimulationTest {
     private static final long SEEDS =
             Long.getLong("helenus.simulation.seeds", Effort.tries(300, 20_000));
     private static final long FIRST_SEED = Long.getLong("helenus.simulation.first-seed", 1);
+    private static final long SEARCH_SEEDS = 2_000;
 
     private static final Logger LOGGER = (Logger) LoggerFactory.getLogger("io.helenus.engine");
     private static final Level LEVEL = LOGGER.getLevel();
 
-    /// Nodes complain of what befalls them.
+    /// Nodes would log every injected fault.
     @BeforeAll
     static void doNotLog() {
         LOGGER.setLevel(Level.OFF);
@@ -36,48 +38,55 @@ final class DataSimulationTest {
     }
 
     @Test
-    void clientsFindWhatTheyWereTold() {
-        DataScenarios stories = new DataScenarios(ScenarioKind.ALL);
-        stories.run(FIRST_SEED, SEEDS, _ -> {});
-        System.out.printf("data: from seed %d on: %s%n", FIRST_SEED, stories);
+    void acknowledgedWritesSurviveAllFaults() {
+        DataScenarios scenarios = new DataScenarios(ScenarioKind.ALL);
+        scenarios.run(FIRST_SEED, SEEDS, _ -> {});
+        System.out.printf("data: from seed %d on: %s%n", FIRST_SEED, scenarios);
     }
 
     @Test
     @Tag("ci")
-    void aFreshStoryEndsWellToo() {
+    void aFreshSeedPasses() {
         long seed = System.nanoTime();
         System.out.println("data: fresh seed " + seed);
         new DataScenarios(ScenarioKind.ALL).run(seed, 1, _ -> {});
     }
 
-    @Test
-    @Tag("ci")
-    void anAnswerThatCountsTwiceIsFound() throws IOException {
-        for (InjectedBug each : InjectedBug.all()) {
-            if (each.name().equals("the answer of a replica counts twice")) {
-                aPlantedMistakeIsFound(each);
-            }
-        }
-    }
-
     /// The engine's source may have changed.
     @ParameterizedTest
-    @MethodSource("mistakes")
-    void aMistakeHasItsPlace(InjectedBug mistake) throws IOException {
-        assertThat(mistake.source(BugInjector.root())).contains(mistake.wrong());
+    @MethodSource("bugs")
+    void aBugCanBeInjected(InjectedBug bug) throws IOException {
+        assertThat(bug.source(BugInjector.root())).contains(bug.wrong());
     }
 
-    static Stream<InjectedBug> mistakes() {
-        return InjectedBug.all().stream();
+    static List<InjectedBug> bugs() {
+        return InjectedBug.all();
+    }
+
+    static List<SeededBug> seededBugs() {
+        return InjectedBug.seeded();
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @MethodSource("seededBugs")
+    void anInjectedBugIsFound(SeededBug bug) throws IOException {
+        assertThat(BugInjector.find(bug.bug(), ScenarioKind.ALL, bug.seed(), 1))
+                .withFailMessage(
+                        "Seed %d no longer exposes '%s'. Any change in what nodes do can cause this."
+                                + " Find a new seed with: test/simulate.sh data --bug '%s'"
+                                + " and put it in InjectedBug.java",
+                        bug.seed(), bug, bug)
+                .isNotNull();
     }
 
     @Tag("thorough")
     @ParameterizedTest
-    @MethodSource("mistakes")
-    void aPlantedMistakeIsFound(InjectedBug mistake) throws IOException {
-        String found = BugInjector.find(mistake, 1);
-        assertThat(found).as("with %d seeds", mistake.seedsMax()).isNotNull();
-        System.out.printf("data: %s: %s%n", mistake, found);
+    @MethodSource("seededBugs")
+    void aSearchFindsAnInjectedBug(SeededBug bug) throws IOException {
+        BugInjector.Finding found = BugInjector.find(bug.bug(), bug.kind(), 1, SEARCH_SEEDS);
+        assertThat(found).as("within %d seeds", SEARCH_SEEDS).isNotNull();
+        System.out.printf("data: %s: %s%n", bug, found);
     }
 
     @Test

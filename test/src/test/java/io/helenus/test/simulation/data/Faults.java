@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What befalls the nodes of a story. Each story has kinds of its own, so that some faults meet requests which others
+/// What befalls the nodes of a scenario. Each scenario has kinds of its own, so that some faults meet requests which others
 /// would have ended before.
 public final class Faults {
     private static final Weather UNSTEADY = new Weather(0, 0, MILLI / 10, 25 * MILLI);

@@ -84,6 +84,7 @@ public final class NodeProcess {
     private @Nullable ClusterReplicas replicas;
     private @Nullable FollowedCluster followed;
     private @Nullable NodeMembership membership;
+    private @Nullable Messenger messenger;
     private @Nullable ReplicationChangeDriver relocations;
     private @Nullable GossipService gossip;
 
@@ -98,7 +99,7 @@ public final class NodeProcess {
         threads =
                 new VirtualThreads(
                         turn -> later(simulation.between(0, TURN_NANOS_MAX), turn),
-                        e -> later(0, () -> fail("a thread meets a mistake", e)));
+                        e -> later(0, () -> fail("a thread throws an unexpected exception", e)));
         storage = new NodeStorage(this, cluster, random);
     }
 
@@ -352,6 +353,7 @@ public final class NodeProcess {
                                 _ -> {}));
         service.addListener(new Health());
         gossip = service;
+        messenger = messages;
         coordinator.connect(messages);
         epochs.connect(messages);
         RangeMovements movements =
@@ -511,6 +513,11 @@ public final class NodeProcess {
                 transport.receiver().onMessage(from, message, () -> {});
             }
         });
+    }
+
+    /// Lets a scenario send internode requests in an order of its choice.
+    public Messenger messenger() {
+        return Objects.requireNonNull(messenger);
     }
 
     public Coordinator coordinator() {

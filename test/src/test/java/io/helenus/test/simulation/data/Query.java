@@ -30,7 +30,7 @@ record Query(
         return new Query(text, values, level, timestamp, size, from);
     }
 
-    /// With the values in their places, for the story.
+    /// With the values in their places, for the scenario.
     @Override
     public String toString() {
         StringBuilder told = new StringBuilder();

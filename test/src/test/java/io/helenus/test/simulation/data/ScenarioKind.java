@@ -1,6 +1,6 @@
 package io.helenus.test.simulation.data;
 
-/// Which stories are told of those that seeds make.
+/// Which scenarios are told of those that seeds make.
 enum ScenarioKind {
     ALL,
     /// In which nodes crash all the time under conditional writes, and nothing else happens.
@@ -12,13 +12,13 @@ enum ScenarioKind {
     /// In which replicas often do not hear of a write.
     DIFFERENCES;
 
-    boolean has(DataScenario story) {
+    boolean has(DataScenario scenario) {
         return switch (this) {
             case ALL -> true;
-            case CRASHES -> story.isOfCrashes();
-            case MOVES -> story.isOfMoves();
-            case RELOCATIONS -> story.isOfRelocations();
-            case DIFFERENCES -> story.hasDifferentReplicas();
+            case CRASHES -> scenario.isOfCrashes();
+            case MOVES -> scenario.isOfMoves();
+            case RELOCATIONS -> scenario.isOfRelocations();
+            case DIFFERENCES -> scenario.hasDifferentReplicas();
         };
     }
 }

@@ -1,80 +1,81 @@
-/// Nodes with their rows in one thread: several of them, virtual time, one seed, as in
-/// [io.helenus.test.simulation]. What runs is the product from the door for clients down to the bytes on the disk:
-/// queries, coordinator, replicas, storage with its commit log, hints, gossip, moves of rows when nodes come and go, and
-/// the messages between them. Only disk, network, clocks, randomness and threads are simulated.
+/// Deterministic simulation of the data path, on the virtual time and network of [io.helenus.test.simulation]. The
+/// product's code runs from the query processor down to the bytes on disk: coordinator, replicas, storage, commit log,
+/// hints, gossip, membership changes, streaming and messaging. Only disk, network, clocks, randomness and threads are
+/// simulated. This package runs random scenarios; [io.helenus.test.simulation.data.scenario] has directed ones.
 ///
-/// | class                | what it is                                                                      |
-/// |----------------------|---------------------------------------------------------------------------------|
-/// | `DataScenario`          | what clients and fate do, and the quiet end                                     |
-/// | `DataCluster`        | the nodes of a story, where rows belong, who can reach whom                     |
-/// | `DataNode`           | what survives a process: disk, clock, host id                                   |
-/// | `NodeProcess`        | a node until it ends: its parts, put together as `engine.node` does it          |
-/// | `NodeStorage`        | its tables and commit log                                                       |
-/// | `NodeCompactions`    | its compactions, in small steps                                                 |
-/// | `FollowedCluster`    | how far it has followed what was agreed on, and what it proposes                |
-/// | `NodeMembership`     | brings it into the cluster, and nodes out of it                                 |
-/// | `ClientPort`         | its door for clients                                                            |
-/// | `CrashingDisk`       | keeps what was written when a process ends, and what was forced when power does;|
-/// |                      | may be full, and damage files                                                   |
-/// | `AgreedCluster`      | schema and nodes, which change while rows are written                           |
-/// | `AgreedSchema`       | a column that comes and goes                                                    |
-/// | `Operator`           | has nodes join and leave, removes dead ones, and cleans up                      |
-/// | `ReplicationChanges` | has the keyspace on more nodes, on fewer, or in another data centre             |
-/// | `SimulatedTransport` | its messages                                                                    |
-/// | `VirtualThreads`     | runs requests that wait, in turns                                               |
-/// | `Faults`             | kills, pauses, cuts links, loses messages, sets clocks, flushes, fills disks,   |
-/// |                      | damages files                                                                   |
-/// | `VoteAmbush`         | takes the power from who has voted, and ends who has counted the vote           |
-/// | `RowClients`         | write and read rows; `RowHistory` knows what they may find                      |
-/// | `RegisterClients`    | change rows by conditional writes                                               |
-/// | `CounterClients`     | add to counters                                                                 |
-/// | `BatchClients`       | write to several partitions in logged batches                                   |
-/// | `QuietReader`        | reads in the end, and compares replicas                                         |
-/// | `DataScenarios`        | many stories, of a `ScenarioKind`                                                  |
-/// | `InjectedBug`     | mistakes that have to be found; `BugInjector` compiles them in                     |
+/// | class                | role                                                                                 |
+/// |----------------------|--------------------------------------------------------------------------------------|
+/// | `DataScenario`       | one run: clients and faults, then a period without faults and the final checks       |
+/// | `DataScenarios`      | runs a range of seeds, optionally only those of one `ScenarioKind`                   |
+/// | `DataCluster`        | the nodes of a run, replica placement and the network                                |
+/// | `DataNode`           | what outlives a process: disk, clock, host id                                        |
+/// | `NodeProcess`        | one process of a node, wired as in `engine.node`                                     |
+/// | `NodeStorage`        | its tables and commit log                                                            |
+/// | `NodeCompactions`    | its compactions, run in small steps                                                  |
+/// | `NodeMembership`     | calls its `Membership` to bootstrap, decommission and remove nodes                   |
+/// | `FollowedCluster`    | its view of the cluster metadata, and its proposals                                  |
+/// | `ClientPort`         | its entry point for client requests                                                  |
+/// | `SimulatedTransport` | its internode messages                                                               |
+/// | `VirtualThreads`     | runs its blocking tasks one at a time                                                |
+/// | `CrashingDisk`       | keeps written data in a crash, fsynced data in a power cut; fills up, corrupts files |
+/// | `AgreedCluster`      | the committed schema and membership, which change under load                         |
+/// | `AgreedSchema`       | adds and drops a column                                                              |
+/// | `Operator`           | bootstraps, decommissions and removes nodes, and runs cleanup                        |
+/// | `ReplicationChanges` | changes the keyspace's replication factors and data centres                          |
+/// | `Faults`             | crashes, pauses, partitions, lost messages, clock skew, flushes, disk faults         |
+/// | `VoteAmbush`         | cuts the power of a Paxos acceptor after it responds, and kills the proposer         |
+/// | `RowClients`         | write and read rows; `RowHistory` knows which results are allowed                    |
+/// | `RegisterClients`    | run LWTs                                                                             |
+/// | `CounterClients`     | update counters                                                                      |
+/// | `BatchClients`       | write logged batches to several partitions                                           |
+/// | `QuietReader`        | runs the final reads and compares replicas                                           |
+/// | `InjectedBug`        | bugs that must be exposed; `BugInjector` compiles them in, `BugSearch` runs seeds    |
+/// | `DataProgram`        | the command line of `test/simulate.sh data`                                          |
 ///
-/// # What must hold
+/// # Invariants
 ///
-/// - A read at QUORUM or ALL finds the latest write that was acknowledged at one of these before it began, or that another
-///   read has seen while no rows moved, or a later one. Timestamps say which is later; clocks differ.
-/// - What was refused as unavailable is never seen, nor what was written before a truncation.
-/// - There is one order of all conditional writes and reads at SERIAL of a partition that explains what clients were told.
-/// - A logged batch is there as a whole or not at all, and as a whole if it was acknowledged. One that was not may be half
-///   there if the node is lost for good that alone kept it.
-/// - A column that was dropped and added again has nothing of what was written before the drop.
-/// - A counter is what was acknowledged, and some of what failed, each once.
-/// - When all nodes are back and hints are delivered, replicas are equal: at once if no process has ended that was writing
-///   to others, all disks were sound and all nodes have stayed, else when all have been read.
-/// - All of that holds while nodes join, leave and are removed, and while the keyspace gets other replicas, and each of these
-///   changes comes to its end; in some stories each row is on one node alone, so that no other one hides what a move has lost.
-///   But no node is lost for good while the keyspace gets other replicas.
-/// - A disk that is full or has a damaged file may have requests fail; none is answered wrongly. There is one node at most
-///   with damaged files, and they are given up in the end.
-/// - No request ends twice or never, and none with a mistake.
+/// - A read at QUORUM or ALL returns nothing older than the latest write that was acknowledged at one of these levels
+///   before it began, or that another read returned while no ranges moved. Timestamps order writes; clocks are skewed.
+/// - A write rejected as unavailable is never read, nor is one from before a truncation.
+/// - The LWTs and SERIAL reads of a partition are linearizable.
+/// - A logged batch is applied completely or not at all, and completely if it was acknowledged. An unacknowledged batch
+///   may be partial if the only node with its batchlog entry is lost permanently.
+/// - A column that is dropped and added again has no value from before the drop.
+/// - A counter includes every acknowledged update and some of the failed ones, each once.
+/// - Once all nodes are up and hints are replayed, replicas are equal. If a coordinator crashed during a write, a disk
+///   was faulty or the topology changed, they are equal only after every row has been read.
+/// - All of this holds during bootstrap, decommission, removenode and replication changes, and each of these finishes.
+///   Some scenarios have one replica, so that no other one hides what streaming lost. No node is lost permanently
+///   during a replication change.
+/// - A full disk or a corrupt file may fail requests but never causes a wrong result. At most one node has corrupt
+///   files, and they are discarded at the end.
+/// - Every request completes exactly once, and never with an internal error.
 ///
-/// # Power and processes
+/// # Crashes and power cuts
 ///
-/// Processes end, and leave what they have written. Where the commit log is forced before writes are acknowledged, power is
-/// lost, too, and with it what was not forced; also where clients only do what is forced in any case. `LostPowerTest.PowerCut`
-/// cuts the power of all nodes at the moment of a change of ownership, and has injected bugs of its own.
+/// A crashed process leaves everything that it wrote. A power cut also loses unsynced data, so random scenarios cut the
+/// power only if the commit log is synced before acknowledgement, or if clients run only operations that always fsync.
 ///
-/// # Kinds of stories
+/// # Kinds of scenario
 ///
-/// A seed decides what befalls a story. Two kinds go by the seed itself, so that they leave other stories as they are: with
-/// each eighth the keyspace is replicated in other ways, and with each eighth replicas do not hear of one write in three.
-/// `--kind` tells only stories of one kind (`ScenarioKind`).
+/// The seed chooses clients and faults at random. Two kinds depend on the seed modulo 8 instead, so that they leave the
+/// other seeds unchanged: 0 changes the replication, and 4 drops one replica write in three. `--kind` selects a
+/// `ScenarioKind`.
 ///
-/// # Planted mistakes
+/// # Injected bugs
 ///
-/// A mistake is a line of the engine's source and what would stand there. It is compiled while the test runs, and a class
-/// loader of its own has product and simulation once more with it. `mvn verify` looks for one of them, `-Pthorough` and
-/// `test/simulate.sh data --mistake WORDS` for all. Where the engine's source has changed, they say which line to plant anew.
+/// An `InjectedBug` replaces a piece of the engine's source. The test compiles the changed file and loads a second copy
+/// of product and simulation with it. If the piece no longer exists, the default test suite names it.
 ///
-/// # What is left out
+/// Most bugs have a fixed seed, which CI runs: it must fail with the bug and pass without it. A change in what nodes do
+/// can invalidate a seed; `test/simulate.sh data --bug all` checks every seed and prints replacements. `-Pthorough` also
+/// searches for each bug from seed 1. Bugs that random faults rarely expose have a directed scenario instead, in
+/// `RestartTest`, `ReplicationChangeTest` or `LostPowerTest`.
 ///
-/// How nodes agree on schema and members: that is simulated in [io.helenus.test.simulation], without rows. Here what one
-/// proposes is agreed on at once, and each node hears of it in its own time. Deletions are younger than `gc_grace_seconds`,
-/// so compactions keep them.
+/// # Not simulated
+///
+/// Metadata agreement, which [io.helenus.test.simulation] covers: here a proposal commits at once, and each node learns
+/// of it after a delay. In random scenarios tombstones are younger than `gc_grace_seconds`, so compaction keeps them.
 @NullMarked
 package io.helenus.test.simulation.data;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A replica has just fallen silent, and nobody knows it yet.
 final class SpeculativeRetryTest {
-    /// Of a story with all nodes in one data centre.
+    /// Of a scenario with all nodes in one data centre.
     private static final long SEED = 1;
 
     private static final String SELECT = "SELECT v FROM s WHERE k = ?";

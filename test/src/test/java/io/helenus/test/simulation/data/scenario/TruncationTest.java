@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /// A table is truncated while a write to it has reached two of three replicas only.
 final class TruncationTest {
-    /// Of a story with all nodes in one data centre.
+    /// Of a scenario with all nodes in one data centre.
     private static final long SEED = 1;
 
     private static final int KEY = 3;

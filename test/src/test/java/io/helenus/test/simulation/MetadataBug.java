@@ -11,32 +11,32 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A mistake in one decision of the agreement.
+/// A bug in one decision of the agreement.
 ///
 /// @param firstSeed from which it is looked for, so that `mvn verify` need not tell the hundreds of
-///     stories before that do not find it
+///     scenarios before that do not find it
 /// @param seedsMax within which it has to be found
-record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rules) {
-    static final PlantedBug NONE = new PlantedBug("none", AgreementRules.STANDARD);
+record MetadataBug(String name, long firstSeed, int seedsMax, AgreementRules rules) {
+    static final MetadataBug NONE = new MetadataBug("none", AgreementRules.STANDARD);
 
     private static final int SEEDS_MAX = 400;
 
-    PlantedBug(String name, AgreementRules rules) {
+    MetadataBug(String name, AgreementRules rules) {
         this(name, 1, SEEDS_MAX, rules);
     }
 
     /// Lets tests derive from the rules.
     private abstract static class Wrong extends AgreementRules {}
 
-    static List<PlantedBug> all() {
-        List<PlantedBug> all = new ArrayList<>(ofAcceptors());
+    static List<MetadataBug> all() {
+        List<MetadataBug> all = new ArrayList<>(ofAcceptors());
         all.addAll(ofProposers());
         return all;
     }
 
-    private static List<PlantedBug> ofAcceptors() {
+    private static List<MetadataBug> ofAcceptors() {
         return List.of(
-                new PlantedBug(
+                new MetadataBug(
                         "nobody waits for the disk",
                         new Wrong() {
                             @Override
@@ -44,7 +44,7 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                                 return false;
                             }
                         }),
-                new PlantedBug(
+                new MetadataBug(
                         "the file written anew lacks what was accepted",
                         new Wrong() {
                             @Override
@@ -52,7 +52,7 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                                 return null;
                             }
                         }),
-                new PlantedBug(
+                new MetadataBug(
                         "an acceptor forgets what it has promised",
                         new Wrong() {
                             @Override
@@ -60,7 +60,7 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                                 return true;
                             }
                         }),
-                new PlantedBug(
+                new MetadataBug(
                         "an acceptor takes part without knowing the epoch before",
                         new Wrong() {
                             @Override
@@ -70,9 +70,9 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                         }));
     }
 
-    private static List<PlantedBug> ofProposers() {
+    private static List<MetadataBug> ofProposers() {
         return List.of(
-                new PlantedBug(
+                new MetadataBug(
                         "a minority decides",
                         new Wrong() {
                             @Override
@@ -80,7 +80,7 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                                 return Math.max(1, members / 2);
                             }
                         }),
-                new PlantedBug(
+                new MetadataBug(
                         "a proposer prefers its own entry to an accepted one",
                         new Wrong() {
                             @Override
@@ -88,7 +88,7 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                                 return null;
                             }
                         }),
-                new PlantedBug(
+                new MetadataBug(
                         "a proposer takes the entry of any ballot, not of the highest",
                         701,
                         SEEDS_MAX,
@@ -105,7 +105,7 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                                 return lowest == null ? null : lowest.entry();
                             }
                         }),
-                new PlantedBug(
+                new MetadataBug(
                         "a proposal that somebody else finished is not recognized",
                         new Wrong() {
                             @Override
@@ -113,7 +113,7 @@ record PlantedBug(String name, long firstSeed, int seedsMax, AgreementRules rule
                                 return null;
                             }
                         }),
-                new PlantedBug(
+                new MetadataBug(
                         "everybody goes the short way",
                         new Wrong() {
                             @Override

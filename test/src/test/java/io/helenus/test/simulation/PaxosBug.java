@@ -7,26 +7,24 @@ import io.helenus.engine.paxos.Proposal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A mistake in one decision on conditional writes.
+/// A bug in one decision on conditional writes.
 ///
 /// @param isMinorityEnough for all rounds
 /// @param repeatsBallots whether a coordinator that is started again is the same to others as it was before
-record PaxosMistake(
-        String name, PaxosRules rules, boolean isMinorityEnough, boolean repeatsBallots) {
-    static final PaxosMistake NONE = new PaxosMistake("none", PaxosRules.STANDARD, false, false);
+record PaxosBug(String name, PaxosRules rules, boolean isMinorityEnough, boolean repeatsBallots) {
+    static final PaxosBug NONE = new PaxosBug("none", PaxosRules.STANDARD, false, false);
 
-    private PaxosMistake(String name, PaxosRules rules) {
+    private PaxosBug(String name, PaxosRules rules) {
         this(name, rules, false, false);
     }
 
     /// Lets tests derive from the rules.
     private abstract static class Wrong extends PaxosRules {}
 
-    static List<PaxosMistake> all() {
+    static List<PaxosBug> all() {
         return List.of(
-                new PaxosMistake(
-                        "half of the replicas are enough", PaxosRules.STANDARD, true, false),
-                new PaxosMistake(
+                new PaxosBug("half of the replicas are enough", PaxosRules.STANDARD, true, false),
+                new PaxosBug(
                         "ballots come again after a restart, and are promised again",
                         new Wrong() {
                             @Override
@@ -37,7 +35,7 @@ record PaxosMistake(
                         },
                         false,
                         true),
-                new PaxosMistake(
+                new PaxosBug(
                         "a vote is answered before it is forced",
                         new Wrong() {
                             @Override
@@ -45,7 +43,7 @@ record PaxosMistake(
                                 return false;
                             }
                         }),
-                new PaxosMistake(
+                new PaxosBug(
                         "an earlier ballot is accepted",
                         new Wrong() {
                             @Override
@@ -53,7 +51,7 @@ record PaxosMistake(
                                 return true;
                             }
                         }),
-                new PaxosMistake(
+                new PaxosBug(
                         "an earlier ballot is promised",
                         new Wrong() {
                             @Override
@@ -61,7 +59,7 @@ record PaxosMistake(
                                 return true;
                             }
                         }),
-                new PaxosMistake(
+                new PaxosBug(
                         "what is half done is ignored",
                         new Wrong() {
                             @Override
@@ -70,7 +68,7 @@ record PaxosMistake(
                                 return false;
                             }
                         }),
-                new PaxosMistake(
+                new PaxosBug(
                         "a change that only some have written is built upon",
                         new Wrong() {
                             @Override
@@ -78,7 +76,7 @@ record PaxosMistake(
                                 return false;
                             }
                         }),
-                new PaxosMistake(
+                new PaxosBug(
                         "a read leaves an earlier proposal behind",
                         new Wrong() {
                             @Override

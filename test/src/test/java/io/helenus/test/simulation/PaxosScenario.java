@@ -7,7 +7,7 @@ import java.util.List;
 
 /// Some clients change one partition at the same time, while replicas crash and messages are lost. In the end one order
 /// has to explain all that they were told.
-final class PaxosStory {
+final class PaxosScenario {
     private static final int FIRST = 1;
     private static final long LENGTH_NANOS_MAX = 60 * Simulation.SECOND;
 
@@ -17,22 +17,22 @@ final class PaxosStory {
     private final Register register = new Register(FIRST);
     private int lastValue = FIRST;
 
-    PaxosStory(long seed, PaxosMistake mistake, boolean keepsLines) {
+    PaxosScenario(long seed, PaxosBug bug, boolean keepsLines) {
         simulation = new Simulation(seed, keepsLines);
-        PaxosRules rules = mistake.rules();
+        PaxosRules rules = bug.rules();
         int count = simulation.happens(0.8) ? 3 : 5;
         double crashRate = simulation.happens(0.5) ? 0 : 0.2;
         for (int i = 0; i < count; i++) {
             replicas.add(new PaxosReplica(simulation, rules, FIRST, crashRate));
         }
-        int quorum = count / 2 + (mistake.isMinorityEnough() ? 0 : 1);
+        int quorum = count / 2 + (bug.isMinorityEnough() ? 0 : 1);
         double lossRate = simulation.happens(0.3) ? 0 : simulation.random.nextDouble() / 4;
         int clientCount = 1 + simulation.random.nextInt(4);
         for (int i = 0; i <= clientCount; i++) {
             clients.add(
                     new PaxosClient(
                             simulation,
-                            mistake,
+                            bug,
                             replicas,
                             quorum,
                             register,

@@ -21,7 +21,7 @@ import java.util.function.BooleanSupplier;
 /// One run: nodes come up and find each other, clients change the schema at several nodes at once,
 /// operators change the membership, everything fails that may fail; then it is quiet, and all must
 /// agree.
-final class MetadataStory {
+final class MetadataScenario {
     private static final int NODES_MIN = 3;
     private static final int NODES_MAX = 6;
     private static final long STORY_NANOS = 30 * SECOND;
@@ -36,7 +36,7 @@ final class MetadataStory {
     private final int count;
     private boolean removing;
 
-    MetadataStory(long seed, PlantedBug bug, boolean keepsLines) {
+    MetadataScenario(long seed, MetadataBug bug, boolean keepsLines) {
         simulation = new Simulation(seed, keepsLines);
         count = NODES_MIN + simulation.random.nextInt(NODES_MAX - NODES_MIN + 1);
         cluster = new MetadataCluster(simulation, count, bug);

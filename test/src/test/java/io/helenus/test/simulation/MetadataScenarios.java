@@ -3,9 +3,9 @@ package io.helenus.test.simulation;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs stories one after the other, and counts what happened in them.
-final class Stories {
-    private long stories;
+/// Runs scenarios one after the other, and counts what happened in them.
+final class MetadataScenarios {
+    private long scenarios;
     private long entries;
     private long committed;
     private long refused;
@@ -13,23 +13,23 @@ final class Stories {
     private long unknown;
     private long hash;
 
-    /// @param passed told each seed whose story has ended well
+    /// @param passed told each seed whose scenario has passed
     /// @throws AssertionError if one does not; it tells how to see it again, and how it went
     void run(long firstSeed, long count, LongConsumer passed) {
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
-            MetadataStory story = new MetadataStory(seed, PlantedBug.NONE, false);
+            MetadataScenario scenario = new MetadataScenario(seed, MetadataBug.NONE, false);
             try {
-                hash = hash * 31 + story.run();
+                hash = hash * 31 + scenario.run();
             } catch (RuntimeException | AssertionError e) {
                 throw explained(seed, e);
             }
-            count(story.checker());
+            count(scenario.checker());
             passed.accept(seed);
         }
     }
 
     private void count(LogChecker checker) {
-        stories++;
+        scenarios++;
         entries += checker.entries();
         committed += checker.committed();
         refused += checker.refused();
@@ -39,7 +39,7 @@ final class Stories {
 
     /// Only a second run keeps the trace.
     private static AssertionError explained(long seed, Throwable first) {
-        MetadataStory again = new MetadataStory(seed, PlantedBug.NONE, true);
+        MetadataScenario again = new MetadataScenario(seed, MetadataBug.NONE, true);
         try {
             again.run();
         } catch (RuntimeException | AssertionError same) {
@@ -52,13 +52,13 @@ final class Stories {
         return new AssertionError("Seed " + seed + " failed, but not a second time", first);
     }
 
-    /// The seed whose story finds a mistake.
+    /// The seed whose scenario finds a bug.
     ///
     /// @return null if none of so many does
-    static Simulation.@Nullable Failure find(PlantedBug bug, long firstSeed, long count) {
+    static Simulation.@Nullable Failure find(MetadataBug bug, long firstSeed, long count) {
         for (long seed = firstSeed; seed < firstSeed + count; seed++) {
             try {
-                new MetadataStory(seed, bug, false).run();
+                new MetadataScenario(seed, bug, false).run();
             } catch (Simulation.Failure found) {
                 return found;
             }
@@ -68,8 +68,8 @@ final class Stories {
 
     @Override
     public String toString() {
-        return ("%d stories, %d entries; proposals: %d committed, %d refused, %d unavailable,"
+        return ("%d scenarios, %d entries; proposals: %d committed, %d refused, %d unavailable,"
                         + " %d unknown; hash of all traces %016x")
-                .formatted(stories, entries, committed, refused, unavailable, unknown, hash);
+                .formatted(scenarios, entries, committed, refused, unavailable, unknown, hash);
     }
 }
