@@ -4,6 +4,9 @@ package io.helenus.commitlog;
 /// [CommitLog#whenMayAppend] says so. Thrown on hot paths, so it has no stack trace.
 public final class CommitLogBusyException extends CommitLogException {
     CommitLogBusyException(int recordBytes) {
-        super("No prepared room for a record of " + recordBytes + " bytes yet", null, false);
+        super(
+                "No segment space is preallocated for a record of " + recordBytes + " bytes yet",
+                null,
+                false);
     }
 }

@@ -392,7 +392,8 @@ final class Preparer implements LogAgent {
             } catch (IOException e) {
                 CommitLogException failed =
                         new CommitLogException(
-                                "Cannot put away " + segment.path + ": " + e.getMessage(), e);
+                                "Cannot recycle or delete " + segment.path + ": " + e.getMessage(),
+                                e);
                 environment.listener().onPrepareFailure(failed);
             }
             if (segment.archive == Segment.Archive.FAILED) {

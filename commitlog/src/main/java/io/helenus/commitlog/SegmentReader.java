@@ -116,7 +116,7 @@ final class SegmentReader {
             }
             int length = lengthAt(at);
             if (length == 0) {
-                return "no record where one must be";
+                return "a record is missing";
             }
             if (length < SegmentFormat.PART_HEADER_BYTES || length > size - at) {
                 return "record length is " + length;

@@ -194,7 +194,7 @@ final class Syncer implements LogAgent {
         try {
             isSegmentComplete = forceAll();
         } catch (IOException | RuntimeException | InternalError e) {
-            log.fail("Cannot force the commit log", e);
+            log.fail("Cannot fsync the commit log", e);
         } finally {
             forcing = false;
         }

@@ -288,7 +288,7 @@ class DurabilityTest {
             files.failForces(true);
             harness.work();
 
-            String why = "Cannot force the commit log: Input/output error";
+            String why = "Cannot fsync the commit log: Input/output error";
             assertThat(harness.heard)
                     .containsExactly("durable " + durable, "failed " + lost + " " + why);
             assertThat(harness.failures).singleElement().extracting("message").isEqualTo(why);
@@ -337,7 +337,7 @@ class DurabilityTest {
             harness.append(1, new byte[100]); // what is prepared can be used up
             assertThatThrownBy(() -> harness.append(1, new byte[3000]))
                     .isInstanceOf(CommitLogFullException.class)
-                    .hasMessageContaining("No room for a record of 3028 bytes")
+                    .hasMessageContaining("No space for a record of 3028 bytes")
                     .hasMessageContaining("Cannot prepare a commit log segment")
                     .hasMessageContaining("No space left on device");
             assertThat(harness.failures).isEmpty();

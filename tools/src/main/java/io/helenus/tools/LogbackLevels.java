@@ -23,7 +23,7 @@ public final class LogbackLevels implements LogLevels {
         if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
             return context;
         }
-        throw new IllegalStateException("The log is not Logback's");
+        throw new IllegalStateException("The logging backend is not Logback");
     }
 
     @Override

@@ -32,8 +32,8 @@ final class NodeArguments {
                     new Option("--internode-port", "N", "Internode port (default: 7000)."),
                     new Option(
                             "--seeds",
-                            "IP,IP",
-                            "Seed nodes through which a new node joins the cluster."),
+                            "HOST,HOST",
+                            "Seed nodes (IP addresses or host names) through which a new node joins the cluster."),
                     new Option("--dc", "NAME", "Data centre (default: datacenter1)."),
                     new Option("--rack", "NAME", "Rack (default: rack1)."),
                     new Option(

@@ -43,7 +43,8 @@ final class QuickstartCommand implements Command {
             context.err().println("Helenus did not start: " + StartFailure.text(e));
             if (StartFailure.isPortInUse(e)) {
                 context.err()
-                        .println("Another program has that port; choose one with --native-port.");
+                        .println(
+                                "Another program is using that port; choose one with --native-port.");
             }
             return FAILED;
         }
@@ -54,8 +55,7 @@ final class QuickstartCommand implements Command {
         if (address.isEmpty()) {
             context.err()
                     .println(
-                            ("Helenus did not start: another node has %s and does not say where it"
-                                            + " listens")
+                            "Helenus did not start: another node is using %s, and its address is unknown"
                                     .formatted(directory));
             return FAILED;
         }

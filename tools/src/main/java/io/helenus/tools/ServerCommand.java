@@ -49,7 +49,7 @@ final class ServerCommand implements Command {
         try {
             ServiceManager.tellReady(context.variables());
         } catch (IOException e) {
-            context.err().println("The service manager was not told: " + e.getMessage());
+            context.err().println("Cannot notify the service manager: " + e.getMessage());
         }
     }
 }

@@ -89,8 +89,7 @@ final class SstableFile implements AutoCloseable {
                     ? new CorruptSSTableException(
                             path,
                             e.offset(),
-                            "nothing says any more which columns it has: name another file of its"
-                                    + " table with --like")
+                            "its schema is lost: name another file of its table with --like")
                     : met;
         }
         lost = recovery.damage();

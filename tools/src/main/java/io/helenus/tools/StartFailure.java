@@ -62,8 +62,8 @@ final class StartFailure {
     private static String kind(FileSystemException failure) {
         return switch (failure) {
             case NoSuchFileException _ -> "there is no such file or directory";
-            case AccessDeniedException _ -> "this user may not do that";
-            case FileAlreadyExistsException _ -> "it exists already, and is no directory";
+            case AccessDeniedException _ -> "permission denied";
+            case FileAlreadyExistsException _ -> "it exists already, and is not a directory";
             default -> failure.getClass().getSimpleName();
         };
     }

@@ -124,7 +124,7 @@ class ClusterCommandTest {
         assertThat(run("kill", "127.0.7.1", "--data", directory.toString())).isEqualTo(1);
         assertThat(console.err())
                 .isEqualTo(
-                        "helenus cluster: 127.0.7.1 is not running: process %d is another program's by now\n"
+                        "helenus cluster: 127.0.7.1 is not running: pid %d now belongs to another program\n"
                                 .formatted(ProcessHandle.current().pid()));
         assertThat(run("stop", "--data", directory.toString())).isEqualTo(1);
         assertThat(console.err()).contains("No node of the cluster");
@@ -158,7 +158,7 @@ class ClusterCommandTest {
                 var _ = channel.lock()) {
             assertThat(run("stop", "--data", directory.toString())).isEqualTo(1);
         }
-        assertThat(console.err()).contains("Another helenus cluster command is at work on");
+        assertThat(console.err()).contains("Another helenus cluster command is running on");
     }
 
     @Test

@@ -155,7 +155,7 @@ class ClusterProcessTest {
         assertThat(fail("pause", network + "3")).contains(network + "3 is paused already");
         assertThat(node(3).text("process")).isEqualTo("paused");
         awaitNode(3, seen -> seen.whole("seen_up_by") == 0);
-        assertThat(succeed("resume", network + "3")).contains("goes on");
+        assertThat(succeed("resume", network + "3")).contains("has resumed");
         assertThat(fail("resume", network + "3")).contains(network + "3 is not paused");
         awaitNode(3, seen -> seen.whole("seen_up_by") == 2);
 

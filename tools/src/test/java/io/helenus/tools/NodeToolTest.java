@@ -135,7 +135,7 @@ class NodeToolTest {
             succeed(command, "ks", "t");
             assertThat(console.out())
                     .as(command)
-                    .endsWith("Left out, as it is damaged: " + damaged + "\n");
+                    .endsWith("Skipped damaged SSTable: " + damaged + "\n");
         }
         assertThat(damaged).exists();
     }
@@ -395,7 +395,8 @@ class NodeToolTest {
         Path file = sstable();
         String name = String.valueOf(file.getFileName());
         assertThat(run("discard", "ks", "t", name)).isEqualTo(1);
-        assertThat(console.err()).contains(name + " is not known to be damaged, so it stays");
+        assertThat(console.err())
+                .contains(name + " is not known to be damaged, so it was not discarded");
         assertThat(run("discard", "ks", "t", "9.sst")).isEqualTo(1);
         assertThat(console.err()).contains("Table ks.t has no file '9.sst'");
 
@@ -443,9 +444,9 @@ class NodeToolTest {
                 "2 | clearsnapshot --older-than 1h | Specify snapshot name or --all",
                 "2 | snapshot -kt ks.t ks | you must not also specify keyspaces to snapshot",
                 "2 | snapshot -cf t | you must specify one and only one keyspace",
-                "2 | snapshot --ttl 4x | '4x' is no duration such as 30m, 4h or 7d",
+                "2 | snapshot --ttl 4x | '4x' is not a duration such as 30m, 4h or 7d",
                 "2 | stop | either a TYPE or -id is needed",
-                "2 | stop NIX | 'NIX' is no type of compaction: CLEANUP, ",
+                "2 | stop NIX | 'NIX' is not a compaction type: CLEANUP, ",
                 "2 | garbagecollect -g X | --granularity is 'X', must be ROW or CELL",
                 "2 | import ks t | Missing required parameter",
                 "1 | flush nope | Keyspace [nope] does not exist.",

@@ -276,7 +276,7 @@ class SstableCommandTest {
     void scrubSaysWhatItCannotWriteTo() {
         String name = file.toString();
         assertThat(console.run("sstable", "scrub", "--to", name, name)).isEqualTo(1);
-        assertThat(console.err()).isEqualTo(name + ": it exists already, and is no directory\n");
+        assertThat(console.err()).isEqualTo(name + ": it exists already, and is not a directory\n");
     }
 
     @Test

@@ -35,7 +35,7 @@ class UsersTextTest {
                                 "--output",
                                 tables))
                 .isEqualTo(1);
-        assertThat(bulk.out()).contains("Passed over    " + SHOWN, "int from '" + SHOWN + "'");
+        assertThat(bulk.out()).contains("Skipped        " + SHOWN, "int from '" + SHOWN + "'");
 
         Console failed = new Console();
         assertThat(

@@ -77,7 +77,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
         } catch (AdminException e) {
             answer(context, e.reason().status(), error(e.getMessage()));
         } catch (RejectedExecutionException e) {
-            LOG.debug("A request came at the node's end", e);
+            LOG.debug("An admin request arrived during shutdown", e);
             answer(context, 503, error("The node is stopping"));
         }
     }
@@ -87,13 +87,13 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
 
     private Work workOf(FullHttpRequest request) {
         if (request.decoderResult().isFailure()) {
-            throw AdminException.invalid("this is no HTTP request");
+            throw AdminException.invalid("not a valid HTTP request");
         }
         String origin = request.headers().get(HttpHeaderNames.ORIGIN);
         String host = request.headers().get(HttpHeaderNames.HOST, "localhost");
         if (origin != null || !LOCAL_HOST.matcher(host).matches()) {
             throw new AdminException(
-                    AdminException.Reason.FORBIDDEN, "requests of web pages are refused");
+                    AdminException.Reason.FORBIDDEN, "requests from web pages are refused");
         }
         QueryStringDecoder uri = decoder(request.uri());
         AdminRoute route = route(request.method().name(), uri.path());
@@ -250,7 +250,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("A connection for administration ends", cause);
+        LOG.debug("Closing an admin connection", cause);
         var _ = context.close();
     }
 }

@@ -37,7 +37,7 @@ final class LoggingRoutes {
                 .orElseThrow(() ->
                         new AdminException(
                                 AdminException.Reason.UNSUPPORTED,
-                                "The node is part of another program, which has the log"));
+                                "The node is embedded in another program, which controls logging"));
     }
 
     private static Json levels(LogLevels log) {

@@ -136,7 +136,8 @@ final class MetricsRoutes {
         TopPartitions.Sample sample =
                 metrics.topPartitions().begin(chosen.keySet(), samplers, capacity);
         if (sample == null) {
-            throw AdminException.conflict("Another sample is being taken: wait for its end");
+            throw AdminException.conflict(
+                    "Another sampling session is running: wait for it to finish");
         }
         CompletableFuture<Json> answer = new CompletableFuture<>();
         timer.after(

@@ -333,7 +333,8 @@ final class SnapshotRoutes {
             throw refused(e);
         }
         if (!path.isAbsolute()) {
-            throw AdminException.invalid("Directory %s is not given in full".formatted(directory));
+            throw AdminException.invalid(
+                    "Directory %s is not an absolute path".formatted(directory));
         }
         Path parent = path.getParent();
         if (parent != null && Files.isRegularFile(path)) {
@@ -357,8 +358,7 @@ final class SnapshotRoutes {
         for (TableStore table : storage.tables()) {
             if (Files.isSameFile(directory, table.directory())) {
                 throw AdminException.invalid(
-                        ("Directory %s is where table %s has its files; 'refresh' takes in what was"
-                                        + " put there beside them")
+                        "Directory %s is the data directory of table %s; use 'refresh' to import files that were copied there"
                                 .formatted(directory, table.name()));
             }
         }
@@ -397,7 +397,8 @@ final class SnapshotRoutes {
             }
             if (!sstable.isDamaged()) {
                 throw AdminException.conflict(
-                        "%s is not known to be damaged, so it stays".formatted(sstable.path()));
+                        "%s is not known to be damaged, so it was not discarded"
+                                .formatted(sstable.path()));
             }
             table.discard(sstable);
             return Json.object()

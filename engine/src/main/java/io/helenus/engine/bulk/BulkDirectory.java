@@ -45,7 +45,7 @@ final class BulkDirectory implements AutoCloseable {
         Path target = directory.toAbsolutePath().normalize();
         Path name = target.getFileName();
         if (name == null) {
-            throw new IOException(directory + " is no directory that could be written as a whole");
+            throw new IOException(directory + " cannot be used as an output directory");
         }
         if (files.exists(target) && !files.list(target).isEmpty()) {
             throw new IOException(
@@ -84,7 +84,8 @@ final class BulkDirectory implements AutoCloseable {
             String name = String.valueOf(path.getFileName());
             if (!OURS.matcher(name).matches()) {
                 throw new IOException(
-                        "%s is not ours: nothing is written where it is".formatted(path));
+                        "%s was not created by the bulk writer: refusing to write to its directory"
+                                .formatted(path));
             }
             if (!name.equals(LOCK)) {
                 files.delete(path);

@@ -137,7 +137,7 @@ public final class BulkSchema {
             return schema;
         }
         if (!SchemaNames.isValid(name) || name.length() > SchemaNames.KEYSPACE_CHARACTERS_MAX) {
-            throw CqlException.invalid("'%s' is no name of a keyspace".formatted(name));
+            throw CqlException.invalid("'%s' is not a valid keyspace name".formatted(name));
         }
         return schema.apply(
                 new SchemaTransformation.CreateKeyspace(name, ReplicationParams.simple(1), true));

@@ -50,7 +50,7 @@ record BulkStatement(
         TableSchema table = schema.table(said.text(), modification.table().name().text());
         if (table.isCounter()) {
             throw CqlException.invalid(
-                    "Table %s.%s has counters: only a node can add to them, as COPY FROM has it do"
+                    "Table %s.%s has counters: only a node can increment them; use COPY FROM"
                             .formatted(table.keyspace(), table.name()));
         }
         List<CqlType> keyTypes = table.partitionKey().stream().map(ColumnSchema::type).toList();
@@ -64,7 +64,7 @@ record BulkStatement(
         }
         if (plan.condition() != null) {
             throw CqlException.invalid(
-                    "Conditional statements (IF ...) cannot be written in bulk: the rows that are there are not known");
+                    "Conditional statements (IF ...) cannot be written in bulk: the existing rows are not known");
         }
         return new BulkStatement(table, plan, markers.specs(), plan.isOneEntry());
     }

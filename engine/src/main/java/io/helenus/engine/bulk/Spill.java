@@ -129,8 +129,7 @@ final class Spill {
 
         private IOException damaged(long offset) {
             return new IOException(
-                    "temporary file %s is not what was written: block at %d"
-                            .formatted(path, offset));
+                    "temporary file %s is corrupt: block at %d".formatted(path, offset));
         }
 
         private void readEntry() {

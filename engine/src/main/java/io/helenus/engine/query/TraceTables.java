@@ -121,12 +121,12 @@ public final class TraceTables {
                 try {
                     work.run();
                 } catch (RuntimeException e) {
-                    LOG.warn("A trace could not be kept", e);
+                    LOG.warn("A trace could not be stored", e);
                     otherwise.run();
                 }
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("There is too much to do to keep a trace", e);
+            LOG.debug("Dropping a trace: the executor is overloaded", e);
             otherwise.run();
         }
     }
@@ -216,7 +216,7 @@ public final class TraceTables {
                                 ConsistencyLevel.ANY,
                                 then,
                                 error -> {
-                                    LOG.warn("A trace could not be kept: {}", error.getMessage());
+                                    LOG.warn("A trace could not be stored: {}", error.getMessage());
                                     then.run();
                                 }));
     }

@@ -77,7 +77,7 @@ final class DamagedFiles {
             }
         }
         boolean isSame = TableImport.checksum(files, fresh.path()) == fresh.file().checksum();
-        return isSame ? null : "it is sound, but not the file that the manifest names";
+        return isSame ? null : "it is intact, but not the file that the manifest names";
     }
 
     /// Puts the same file, opened anew, in the place of an SSTable.

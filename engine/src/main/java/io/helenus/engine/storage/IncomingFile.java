@@ -72,7 +72,7 @@ public final class IncomingFile implements AutoCloseable {
         int found = (int) checksum.getValue();
         if (found != expected) {
             throw new IllegalArgumentException(
-                    "what arrived has checksum 0x%08x, what was sent 0x%08x"
+                    "the received file has checksum 0x%08x, expected 0x%08x"
                             .formatted(found, expected));
         }
     }

@@ -138,9 +138,7 @@ final class LogReplay {
                         replayed.array(), replayed.offset(part), replayed.length(part));
         if (epoch > known.schemaEpoch()) {
             throw new IllegalStateException(
-                    ("Commit log record at %s was written with the schema of epoch %d, this node's"
-                                    + " metadata end at %d: the metadata are older than the commit log, or of"
-                                    + " another node. Put those back that belong together")
+                    "Commit log record at %s was written with the schema of epoch %d, but this node's metadata log ends at epoch %d: the metadata are older than the commit log, or from another node. Restore the metadata and commit log that belong together"
                             .formatted(
                                     LogPosition.text(replayed.position()),
                                     epoch,
@@ -304,7 +302,7 @@ final class LogReplay {
                                     applied.lengths[item],
                                     NOBODY);
             if (!done) {
-                throw new IllegalStateException("Somebody writes while the log is replayed");
+                throw new IllegalStateException("A write arrived during commit log replay");
             }
         }
 
@@ -322,7 +320,7 @@ final class LogReplay {
                 }
                 IllegalStateException wrong =
                         new IllegalStateException(
-                                "Commit log record at %s is no mutation of table %s: %s"
+                                "Commit log record at %s is not a valid mutation of table %s: %s"
                                         .formatted(
                                                 LogPosition.text(applied.positions[item]),
                                                 table,

@@ -106,7 +106,7 @@ final class LoggedWrites {
     private static void requireResolved(byte[] mutation, int offset) {
         if (MutationReader.hasIncrements(mutation, offset)) {
             throw new IllegalArgumentException(
-                    "The mutation has additions to counters, which no node has taken into its own count");
+                    "The mutation has counter increments that no replica has converted to shards");
         }
     }
 

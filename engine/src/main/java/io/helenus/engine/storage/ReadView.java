@@ -323,7 +323,7 @@ public final class ReadView implements AutoCloseable {
                                 .find());
             }
         }
-        throw new IllegalStateException("No index on vectors has the id " + search.index());
+        throw new IllegalStateException("No vector index has the id " + search.index());
     }
 
     /// Up to how many rows it is worth to compare all of some with a vector, instead of looking for some of them among

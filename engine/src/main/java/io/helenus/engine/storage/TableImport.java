@@ -250,10 +250,13 @@ public final class TableImport {
             return checksum(files, source);
         } catch (NoSuchFileException e) {
             throw new IllegalArgumentException(
-                    "%s cannot be taken into %s: it is gone".formatted(source, table), e);
+                    "%s cannot be imported into %s: the file no longer exists"
+                            .formatted(source, table),
+                    e);
         } catch (CorruptSSTableException | SSTableVersionException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    "%s cannot be taken into %s: %s".formatted(source, table, e.getMessage()), e);
+                    "%s cannot be imported into %s: %s".formatted(source, table, e.getMessage()),
+                    e);
         }
     }
 

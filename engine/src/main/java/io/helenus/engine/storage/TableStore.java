@@ -488,7 +488,7 @@ public final class TableStore {
             if (closed || !List.of(view.sstables).containsAll(gone)) {
                 giveUp(added);
                 throw new IllegalStateException(
-                        "SSTables of %s were removed meanwhile".formatted(name));
+                        "SSTables of %s were removed concurrently".formatted(name));
             }
             ManifestEdit edit = new ManifestEdit();
             gone.forEach(sstable -> edit.remove(sstable.generation()));
@@ -573,7 +573,7 @@ public final class TableStore {
         synchronized (fileLock) {
             if (closed || !List.of(view.sstables).containsAll(moved)) {
                 throw new IllegalStateException(
-                        "SSTables of %s were removed meanwhile".formatted(name));
+                        "SSTables of %s were removed concurrently".formatted(name));
             }
             ManifestEdit edit = new ManifestEdit();
             moved.forEach(sstable -> edit.add(sstable.file().withLevel(level)));

@@ -77,7 +77,7 @@ public final class TraceEvents {
             }
             return new Answer(took, events, in.slice());
         } catch (BufferUnderflowException e) {
-            throw new IllegalArgumentException("A traced answer ends too early", e);
+            throw new IllegalArgumentException("A traced response is truncated", e);
         }
     }
 

@@ -91,7 +91,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                         stalled,
                         () -> outbound().takenBytes(),
                         () -> !closing && (pauses & UNWRITABLE) != 0,
-                        () -> cutOff("it does not take its answers"));
+                        () -> cutOff("it does not read its responses"));
         firstMessage =
                 new Patience(
                         loop.eventLoop,
@@ -438,7 +438,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 resume(NO_ROOM);
             });
         } catch (RejectedExecutionException e) {
-            LOG.debug("There was room after the server's end", e);
+            LOG.debug("Request memory became available after shutdown", e);
         }
     }
 
@@ -453,7 +453,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// While others wait for the room that its request takes.
     void cutOffIfAwaited(Patience patience) {
         if (shared.requests.isAwaited()) {
-            cutOff("it does not send the rest of its request, and others wait for the room");
+            cutOff(
+                    "it does not send the rest of its request, and other clients are waiting for request memory");
         } else {
             patience.start();
         }

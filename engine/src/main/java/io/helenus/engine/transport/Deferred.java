@@ -46,7 +46,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         private static final NoRoomException INSTANCE = new NoRoomException();
 
         private NoRoomException() {
-            super("There is no room for the answer", null, false, false);
+            super("Not enough memory for the response", null, false, false);
         }
     }
 
@@ -313,7 +313,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
     /// INVALID, as drivers do not try that again on other nodes.
     private static CqlException tooLarge(long max) {
         return CqlException.invalid(
-                "The answer is larger than %d bytes, the most that a client may have at a time (half of native_transport_max_result_data_in_flight): read it in pages, by a page size (fetch size) of the driver, or limit it"
+                "The response is larger than %d bytes, the limit for one client (half of native_transport_max_result_data_in_flight): read it in pages by setting the driver's page size (fetch size), or add a LIMIT"
                         .formatted(max));
     }
 
@@ -333,7 +333,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
             failed(
                     new CqlException(
                             ErrorCode.OVERLOADED,
-                            "The answer needs more than %d bytes, which other answers have now: read it in pages, by a page size (fetch size) of the driver, limit it, or ask again later"
+                            "The response needs more than %d bytes, and other responses are using that memory: read it in pages by setting the driver's page size (fetch size), add a LIMIT, or retry later"
                                     .formatted(needed / 2)));
         }
     }
@@ -424,7 +424,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         try {
             loop.eventLoop.execute(task);
         } catch (RejectedExecutionException e) {
-            LOG.debug("An answer came after the server's end", e);
+            LOG.debug("A response completed after shutdown", e);
         }
     }
 

@@ -200,7 +200,7 @@ public final class NativeServer implements AutoCloseable {
             try {
                 loop.publish(event);
             } catch (RejectedExecutionException e) {
-                LOG.debug("{} came after the server's end", event, e);
+                LOG.debug("Dropping event {} after shutdown", event, e);
             }
         }
     }
@@ -264,7 +264,9 @@ public final class NativeServer implements AutoCloseable {
         shared.whenEmpty(drained::countDown);
         shared.connections.forEach(connection -> connection.onLoop(connection::drain));
         if (!drained.await(drainMillis, TimeUnit.MILLISECONDS)) {
-            LOG.warn("{} clients are cut off", shared.connectionCount.get());
+            LOG.warn(
+                    "Closing {} client connections that did not drain in time",
+                    shared.connectionCount.get());
         }
         shared.connections.forEach(Connection::close);
         if (lent == null) {

@@ -335,7 +335,8 @@ class AdminServerTest {
                                 .text();
                 Answer refused = ask("POST", "/v1/import", body);
                 assertThat(refused.status()).isEqualTo(400);
-                assertThat(refused.body().text("error")).contains("where table ks.t has its files");
+                assertThat(refused.body().text("error"))
+                        .contains("is the data directory of table ks.t");
             }
         }
         assertThat(sstable(own)).exists();

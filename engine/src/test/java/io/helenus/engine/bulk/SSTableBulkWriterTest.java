@@ -440,7 +440,8 @@ class SSTableBulkWriterTest {
         Path left = directory.resolve("out.incomplete");
         Files.createDirectory(left);
         Files.writeString(left.resolve("thesis.txt"), "mine");
-        assertThatThrownBy(() -> builder(1).open()).hasMessageContaining("thesis.txt is not ours");
+        assertThatThrownBy(() -> builder(1).open())
+                .hasMessageContaining("thesis.txt was not created by the bulk writer");
         assertThat(left.resolve("thesis.txt")).exists();
         Files.createDirectory(output());
         Files.writeString(output().resolve("thesis.txt"), "mine");

@@ -159,7 +159,7 @@ class NewerFilesTest {
                 assertThat(table.importer().foundInPlace()).containsExactly(beside);
                 assertThatThrownBy(() -> table.importer().run(List.of(source)))
                         .hasMessage(
-                                "%1$s cannot be taken into %2$s: %1$s is of a newer version 9, this build reads up to 2"
+                                "%1$s cannot be imported into %2$s: %1$s is of a newer version 9, this build reads up to 2"
                                         .formatted(source, table.name()));
             }
             assertThat(beside).hasSameBinaryContentAs(path);

@@ -102,7 +102,7 @@ class CounterTest {
     void storageRefusesWhatNoNodeHasTakenIntoItsCount() {
         ByteWriter increment = Counters.increment(1, 1, 10, 5);
         assertThatThrownBy(() -> t.node.write(t.store(), increment))
-                .hasMessageContaining("additions to counters");
+                .hasMessageContaining("counter increments");
         assertThat(t.store().isClean()).isTrue();
     }
 }

@@ -162,7 +162,7 @@ class LogReplayTest {
         assertThatThrownBy(node::start)
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageMatching(
-                        "Commit log record at segment 1 offset \\d+ is no mutation of table"
+                        "Commit log record at segment 1 offset \\d+ is not a valid mutation of table"
                                 + " ks\\.a: .*");
 
         node.kill();

@@ -300,7 +300,7 @@ class SnapshotTest {
         disk.setBytes(second, damaged);
         assertThatThrownBy(() -> restore(monday))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("2.sst cannot be taken into ks.t: it is damaged");
+                .hasMessageContaining("2.sst cannot be imported into ks.t: it is damaged");
         node.runExecutor();
         assertThat(disk.fileNames(t.store().directory())).containsExactly("manifest", "snapshots");
         disk.setBytes(second, sound);
@@ -321,7 +321,7 @@ class SnapshotTest {
                 assertThatThrownBy(() -> restore(monday))
                         .as("byte %d of %d", at, damaged.length)
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("1.sst cannot be taken into ks.t");
+                        .hasMessageContaining("1.sst cannot be imported into ks.t");
             }
         }
         assertThat(disk.fileNames(t.store().directory())).containsExactly("manifest", "snapshots");
@@ -343,7 +343,7 @@ class SnapshotTest {
                         });
         assertThatThrownBy(() -> importer.run(importer.found(monday)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("1.sst cannot be taken into ks.t: a header of 0");
+                .hasMessageContaining("1.sst cannot be imported into ks.t: a header of 0");
     }
 
     @Test

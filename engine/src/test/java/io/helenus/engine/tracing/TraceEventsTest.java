@@ -64,7 +64,7 @@ class TraceEventsTest {
             assertThat(TraceEvents.decode(ByteBuffer.wrap(bytes, 0, random.nextInt(bytes.length))))
                     .isNotNull();
         } catch (IllegalArgumentException e) {
-            assertThat(e).hasMessage("A traced answer ends too early");
+            assertThat(e).hasMessage("A traced response is truncated");
         }
     }
 }

@@ -86,7 +86,8 @@ class AnswerRoomTest {
             Error error = (Error) client.ask(new Query("SELECT more"));
             assertThat(error.code).isEqualTo(ErrorCode.INVALID.value());
             assertThat(error.message)
-                    .startsWith("The answer is larger than 2097152 bytes, the most that a client")
+                    .startsWith(
+                            "The response is larger than 2097152 bytes, the limit for one client")
                     .contains("read it in pages");
             assertThat(((Rows) client.ask(new Query("SELECT page"))).getData())
                     .hasSizeBetween(100, 128);

@@ -103,7 +103,7 @@ public final class Gossiper {
     public List<GossipEffect> discover(long nowNanos, long wallMicros) {
         begin(nowNanos, wallMicros);
         if (phase != Phase.STARTING) {
-            throw new IllegalStateException("The node takes part in gossip already");
+            throw new IllegalStateException("Gossip is already running");
         }
         List<Endpoint> all = new ArrayList<>(seeds);
         if (isSeed) {
@@ -119,7 +119,7 @@ public final class Gossiper {
     /// a node that is about to join.
     public void start(@Nullable UUID clusterId) {
         if (phase != Phase.STARTING) {
-            throw new IllegalStateException("The node took part in gossip already");
+            throw new IllegalStateException("Gossip has already been started");
         }
         discovery = null;
         if (clusterId != null) {
@@ -303,7 +303,7 @@ public final class Gossiper {
                 warn(
                         own.endpoint,
                         GossipEffect.Warning.LOCAL_PAUSE,
-                        "This node stood still for %d ms; it convicts nobody for a while"
+                        "Local pause of %d ms detected; temporarily not marking nodes down"
                                 .formatted(pause / 1_000_000));
             }
             own.heartbeat = ++lastVersion;
@@ -494,7 +494,7 @@ public final class Gossiper {
             warn(
                     from,
                     GossipEffect.Warning.CLOCK_SKEW,
-                    "The clock of %s is %d s %s this node's: writes and expiry go by clocks"
+                    "The clock of %s is %d s %s this node's: write timestamps and TTLs depend on synchronized clocks"
                             .formatted(
                                     from,
                                     Math.abs(ahead) / MICROS_PER_SECOND,

@@ -73,7 +73,7 @@ public record RackDcProperties(Location location, boolean preferLocal) {
     private static void check(String file, int line, String name, String value) {
         if (OF_CLOUDS.contains(name)) {
             throw new InvalidException(
-                    file, line, name + " is for the snitches of clouds, which are not supported");
+                    file, line, name + " is for cloud snitches, which are not supported");
         }
         if (!NAMES.contains(name)) {
             throw new InvalidException(

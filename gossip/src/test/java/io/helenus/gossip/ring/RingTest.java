@@ -32,7 +32,7 @@ final class RingTest {
                         "Address 10.0.0.1:7000"),
                 new Conflict(
                         () -> RING.with(Rings.member(3, "dc1", "r1"), 7),
-                        "Token 7 is of both 10.0.0.2:7000(dc1:r1) and 10.0.0.3:7000(dc1:r1)"),
+                        "Token 7 is owned by both 10.0.0.2:7000(dc1:r1) and 10.0.0.3:7000(dc1:r1)"),
                 new Conflict(() -> RING.with(Rings.member(3, "dc1", "r1")), "has no tokens"),
                 new Conflict(() -> RING.without(new UUID(9, 9)), "No node of the ring has host id"),
                 new Conflict(

@@ -42,7 +42,7 @@ final class SnitchTest {
                         ", line 2: unknown name 'rak', known are [dc, rack, prefer_local]"),
                 new Refused("dc=a\\u0020", ", line 1: the value of dc has a backslash"),
                 new Refused("prefer_local=yes", "prefer_local is 'yes', must be true or false"),
-                new Refused("dc_suffix=_1", "dc_suffix is for the snitches of clouds"));
+                new Refused("dc_suffix=_1", "dc_suffix is for cloud snitches"));
     }
 
     @ParameterizedTest

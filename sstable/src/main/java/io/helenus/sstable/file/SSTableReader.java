@@ -82,7 +82,8 @@ public final class SSTableReader implements AutoCloseable {
     private void checkHeader() throws IOException {
         byte[] header = readEnd(0, SSTableFormat.HEADER_BYTES);
         if (ByteWriter.getLong(header, 0) != SSTableFormat.MAGIC) {
-            throw new CorruptSSTableException(path(), 0, "no SSTable: the magic number is missing");
+            throw new CorruptSSTableException(
+                    path(), 0, "not an SSTable: the magic number is missing");
         }
         int crc = SSTableWriter.crc(header, SSTableFormat.HEADER_CRC_AT);
         int expected = ByteWriter.getInt(header, SSTableFormat.HEADER_CRC_AT);
@@ -96,7 +97,7 @@ public final class SSTableReader implements AutoCloseable {
         byte[] footer = readEnd(footerOffset(), SSTableFormat.FOOTER_BYTES);
         if (ByteWriter.getLong(footer, SSTableFormat.FOOTER_MAGIC_AT) != SSTableFormat.MAGIC) {
             throw new CorruptSSTableException(
-                    path(), footerOffset(), "the magic number is missing: the file was cut");
+                    path(), footerOffset(), "the magic number is missing: the file is truncated");
         }
         int crc = SSTableWriter.footerCrc(footer);
         int expected = ByteWriter.getInt(footer, SSTableFormat.FOOTER_CRC_AT);

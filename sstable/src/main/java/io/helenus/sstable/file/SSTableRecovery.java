@@ -112,7 +112,7 @@ public final class SSTableRecovery {
         byte[] header = schema == null ? otherSchema : schema;
         if (header == null) {
             throw new CorruptSSTableException(
-                    path, 0, "its schema cannot be read, so nobody knows what its columns are");
+                    path, 0, "its schema cannot be read, so its columns are unknown");
         }
         return openWith(end(header));
     }

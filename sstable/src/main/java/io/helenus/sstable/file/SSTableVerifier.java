@@ -318,7 +318,7 @@ public final class SSTableVerifier {
         ByteWriter expected = new ByteWriter();
         statistics.finish(reader.metadata().repairedAt(), rawBytes, blocks, pages, expected);
         if (!Arrays.equals(expected.toArray(), reader.metadata().encoded())) {
-            throw corrupt(reader.rootOffset(), "the statistics are not those of the content");
+            throw corrupt(reader.rootOffset(), "the statistics do not match the content");
         }
         if (timestamp != RowCursor.NO_DELETION) {
             throw corrupt(reader.rootOffset(), "a deletion is in force at the end");

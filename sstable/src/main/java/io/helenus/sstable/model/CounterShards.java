@@ -108,7 +108,7 @@ public final class CounterShards {
             if (!mayBeAddition
                     && ByteWriter.getLong(array, at) == 0
                     && ByteWriter.getLong(array, at + Long.BYTES) == 0) {
-                return "an addition to a counter that no node has taken into its shard";
+                return "a counter increment that belongs to no node's shard";
             }
             if (at > cell.shardsOffset && compareNodes(array, at - BYTES, array, at) >= 0) {
                 return "a counter whose shards are not in order";

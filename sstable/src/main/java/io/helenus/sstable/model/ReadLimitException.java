@@ -10,6 +10,6 @@ public final class ReadLimitException extends RuntimeException {
     public static final ReadLimitException INSTANCE = new ReadLimitException();
 
     private ReadLimitException() {
-        super("the read looks at more than it may", null, false, false);
+        super("the read exceeded its scan limit", null, false, false);
     }
 }

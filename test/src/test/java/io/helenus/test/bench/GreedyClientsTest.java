@@ -48,9 +48,9 @@ final class GreedyClientsTest {
                     Outcome unpaged = greedy.ask(CLIENTS, "SELECT * FROM bench.big");
                     assertThat(unpaged.refusals())
                             .hasSize(CLIENTS)
-                            .allMatch(text -> text.startsWith("2200 The answer is larger than"));
+                            .allMatch(text -> text.startsWith("2200 The response is larger than"));
                     assertThat(greedy.ask(CLIENTS, GreedyClients.keys()).refusals())
-                            .allMatch(text -> text.startsWith("2200 The answer is larger than"));
+                            .allMatch(text -> text.startsWith("2200 The response is larger than"));
                     assertThat(greedy.ask(CLIENTS, GreedyClients.combinations(COMBINED)).answered())
                             .isEqualTo(CLIENTS);
                     assertThat(greedy.ask(CLIENTS, "SELECT count(*) FROM bench.big").answered())

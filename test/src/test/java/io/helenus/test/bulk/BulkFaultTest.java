@@ -127,7 +127,7 @@ final class BulkFaultTest {
         assertThat(output).doesNotExist();
         assertThat(incomplete).isNotEmptyDirectory();
         assertThat(Tool.ends(1, load(incomplete, "t", host(node))))
-                .contains("killed.incomplete was not written to its end: write it again");
+                .contains("killed.incomplete is incomplete: write it again");
         assertThat(Tool.ends(0, write(output, csv, options)))
                 .contains("\"rows_written\": " + ROWS)
                 .contains("\"rows_rejected\": 0");
@@ -397,7 +397,7 @@ final class BulkFaultTest {
         Path cut = directory.resolve("cut.csv.gz");
         Files.write(cut, Arrays.copyOf(bytes, bytes.length / 2));
         assertThat(Tool.ends(1, imports("damaged", cut)))
-                .contains("cut.csv.gz: cannot be read on after line")
+                .contains("cut.csv.gz: cannot be read after line")
                 .contains("it ends in the middle of compressed data");
         Path copies = Files.createDirectory(directory.resolve("copies"));
         try (Stream<Path> files = Files.list(sstables)) {

@@ -30,7 +30,8 @@ final class ByteSize implements ITypeConverter<Long> {
             }
             return value << shift;
         } catch (NumberFormatException e) {
-            throw new TypeConversionException("'%s' is no size such as 512m or 2g".formatted(text));
+            throw new TypeConversionException(
+                    "'%s' is not a size such as 512m or 2g".formatted(text));
         }
     }
 

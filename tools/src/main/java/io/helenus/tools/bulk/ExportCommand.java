@@ -137,7 +137,7 @@ final class ExportCommand extends BulkAction {
                     .filter(this::isGiven)
                     .findFirst()
                     .ifPresent(option -> {
-                        throw usage("%s is of CSV, and the output is JSON".formatted(option));
+                        throw usage("%s applies to CSV, but the output is JSON".formatted(option));
                     });
         }
         if (output.toString().isEmpty()) {
@@ -176,10 +176,10 @@ final class ExportCommand extends BulkAction {
     @Override
     String afterInterruption() {
         if (Files.exists(output)) {
-            return "all was read: %s is whole".formatted(output);
+            return "the export finished: %s is complete".formatted(output);
         }
         return Files.exists(ExportJob.parts(output))
-                ? "what was read is kept in %s: the same command goes on from there"
+                ? "what was read is kept in %s: run the same command to resume"
                         .formatted(ExportJob.parts(output))
                 : "nothing was read";
     }
@@ -210,7 +210,7 @@ final class ExportCommand extends BulkAction {
     private CsvDialect dialect() {
         char delimiter = csv.delimiter(this::usage);
         if (delimiter == QUOTE) {
-            throw usage("%s is %s, must be no quote".formatted(CsvOptions.DELIMITER, delimiter));
+            throw usage("%s is %s, must not be a quote".formatted(CsvOptions.DELIMITER, delimiter));
         }
         String nullMarker = csv.nullMarker();
         if (IntStream.of(delimiter, QUOTE, '\n', '\r').anyMatch(c -> nullMarker.indexOf(c) >= 0)) {

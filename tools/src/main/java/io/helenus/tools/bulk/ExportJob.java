@@ -137,8 +137,7 @@ final class ExportJob {
     static TableSchema table(CqlSession session, TableOption table) throws BulkFailure {
         if (SchemaNames.isSystem(table.keyspace())) {
             throw new BulkFailure(
-                    "%s is the node's own, not data: only tables that were created can be exported"
-                            .formatted(table));
+                    "%s is a system table: only user tables can be exported".formatted(table));
         }
         StringBuilder script = new StringBuilder();
         boolean isThere = false;
@@ -457,7 +456,7 @@ final class ExportJob {
             throw FileFailures.named(temporary, e);
         } catch (DriverException e) {
             throw new BulkFailure(
-                    "%s; what was read is kept in %s: the same command goes on from there"
+                    "%s; what was read is kept in %s: run the same command to resume"
                             .formatted(ExportPages.problem(e), parts),
                     e);
         }
@@ -519,7 +518,8 @@ final class ExportJob {
     private void deleteParts() throws IOException {
         for (Path path : list(parts)) {
             if (!OURS.matcher(String.valueOf(path.getFileName())).matches()) {
-                throw new IOException("%s is not ours: nothing is written there".formatted(path));
+                throw new IOException(
+                        "%s was not created by an export: refusing to write there".formatted(path));
             }
             if (!path.endsWith(LOCK)) {
                 delete(path);

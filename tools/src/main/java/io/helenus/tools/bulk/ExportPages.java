@@ -115,7 +115,7 @@ final class ExportPages {
             return "the node did not answer in time (--request-timeout)";
         }
         if (root instanceof DriverTimeoutException) { // of a connection, not of a request
-            return "the node gives no sign of life";
+            return "the node is unresponsive";
         }
         if (root instanceof ClosedChannelException || root instanceof NodeUnavailableException) {
             return "there is no connection to the node";

@@ -279,7 +279,8 @@ final class InputOptions {
                     .filter(this::isGiven)
                     .findFirst()
                     .ifPresent(option -> {
-                        throw usage.wrong("%s is of CSV, and the input is JSON".formatted(option));
+                        throw usage.wrong(
+                                "%s applies to CSV, but the input is JSON".formatted(option));
                     });
         }
         csv.requireOther("--quote", dialect.quote(), usage);

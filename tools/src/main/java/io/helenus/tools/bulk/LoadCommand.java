@@ -42,7 +42,7 @@ final class LoadCommand extends BulkAction {
 
     @Override
     String afterInterruption() {
-        return "SSTables that had arrived as a whole are in the table; the same command sends the rest";
+        return "SSTables that were received completely are in the table; the same command sends the rest";
     }
 
     @Override

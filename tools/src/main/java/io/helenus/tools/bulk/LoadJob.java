@@ -26,15 +26,14 @@ final class LoadJob {
         for (Path source : sources) {
             Path name = source.toAbsolutePath().normalize().getFileName();
             if (name != null && name.toString().endsWith(".incomplete")) {
-                throw new BulkFailure(
-                        "%s was not written to its end: write it again".formatted(source));
+                throw new BulkFailure("%s is incomplete: write it again".formatted(source));
             }
             if (Files.isDirectory(source)) {
                 files.addAll(sstables(source));
             } else if (!Files.isRegularFile(source)) {
                 throw new BulkFailure(source + ": there is no such file or directory");
             } else if (!source.toString().endsWith(ENDING)) {
-                throw new BulkFailure(source + " is no SSTable: its name does not end in .sst");
+                throw new BulkFailure(source + " is not an SSTable: its name does not end in .sst");
             } else {
                 files.add(source);
             }

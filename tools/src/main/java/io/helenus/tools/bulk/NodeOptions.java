@@ -63,8 +63,7 @@ final class NodeOptions {
     void refuseLogin(InputOptions.Usage usage) {
         if (username.isPresent() || password.isPresent()) {
             throw usage.wrong(
-                    "--username and --password: authentication is not supported yet, nodes take"
-                            + " everybody");
+                    "--username and --password: authentication is not supported yet; nodes accept all clients");
         }
     }
 

@@ -140,7 +140,7 @@ final class RowMapper implements ValueReader.Fields {
         ColumnSchema column = plan.columns().get(index);
         if (column.isPrimaryKey()) {
             throw new BadRowException(
-                    "column %s is of the primary key and %s"
+                    "column %s is part of the primary key and %s"
                             .formatted(column.name(), length == MISSING ? "missing" : "null"));
         }
         return length != MISSING && options.deletesNulls() ? BoundValues.NULL : BoundValues.UNSET;

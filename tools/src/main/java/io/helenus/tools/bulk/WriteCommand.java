@@ -53,7 +53,7 @@ final class WriteCommand extends BulkAction {
     @Override
     String afterInterruption() {
         return Files.exists(output.resolve("1.sst"))
-                ? "all was written: %s is whole".formatted(output)
+                ? "all rows were written: %s is complete".formatted(output)
                 : "nothing was written";
     }
 
@@ -143,7 +143,7 @@ final class WriteCommand extends BulkAction {
         if (!result.readAs().passedOver().isEmpty()) {
             out.printf(
                     Locale.ROOT,
-                    "Passed over    %s, which the table does not have%n",
+                    "Skipped        %s, which the table does not have%n",
                     ControlCharacters.escape(String.join(", ", result.readAs().passedOver())));
         }
         out.printf(Locale.ROOT, "Rows read      %,d%n", result.read());
@@ -152,8 +152,7 @@ final class WriteCommand extends BulkAction {
                 Locale.ROOT,
                 "%s%n",
                 result.same() > 0
-                        ? String.format(
-                                Locale.ROOT, " (%,d with the key of another)", result.same())
+                        ? String.format(Locale.ROOT, " (%,d with a duplicate key)", result.same())
                         : "");
         out.printf(
                 Locale.ROOT,

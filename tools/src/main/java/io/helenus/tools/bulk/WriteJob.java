@@ -272,7 +272,7 @@ final class WriteJob {
         RawRow record = rows.next();
         if (record == null) {
             throw new BulkFailure(
-                    "%s is empty: not even the names of columns are there"
+                    "%s is empty: it has no header line"
                             .formatted(name.equals(Inputs.STANDARD) ? "stdin" : name));
         }
         String problem = record.problem();

@@ -139,7 +139,7 @@ record ClusterFile(List<LocalNode> nodes, List<String> seeds, List<String> setti
             if (!isTaken(channel)) {
                 channel.close();
                 throw new ClusterFailure(
-                        "Another helenus cluster command is at work on %s".formatted(directory));
+                        "Another helenus cluster command is running on %s".formatted(directory));
             }
             return new Lock(channel);
         }

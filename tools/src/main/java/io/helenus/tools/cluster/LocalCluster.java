@@ -263,7 +263,7 @@ public final class LocalCluster {
                         throw new ClusterFailure(address + " is not paused");
                     }
                     processes.resume(node);
-                    out.println("%s (pid %d) goes on".formatted(address, node.pid()));
+                    out.println("%s (pid %d) has resumed".formatted(address, node.pid()));
                 });
     }
 
@@ -334,7 +334,7 @@ public final class LocalCluster {
             case GONE -> throw new ClusterFailure(node.address() + " is not running");
             case FOREIGN ->
                     throw new ClusterFailure(
-                            "%s is not running: process %d is another program's by now"
+                            "%s is not running: pid %d now belongs to another program"
                                     .formatted(node.address(), node.pid()));
         }
     }

@@ -243,7 +243,7 @@ final class NodeStarter {
             List<String> lines = Files.readAllLines(console(node), StandardCharsets.UTF_8);
             List<String> last = lines.subList(Math.max(0, lines.size() - TAIL_LINES), lines.size());
             return last.isEmpty()
-                    ? "it ended without a word"
+                    ? "it exited without output"
                     : String.join(System.lineSeparator() + "  ", last);
         } catch (IOException e) {
             return "what it printed cannot be read: " + e.getMessage();

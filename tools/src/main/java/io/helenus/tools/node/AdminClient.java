@@ -109,7 +109,7 @@ public final class AdminClient {
         int end = headEnd(response);
         if (end < 0) {
             throw new AdminFailure(
-                    "The node at %s:%d closed the connection without an answer"
+                    "The node at %s:%d closed the connection without a response"
                             .formatted(host, port));
         }
         String head = new String(response, 0, end, StandardCharsets.US_ASCII);
@@ -121,7 +121,7 @@ public final class AdminClient {
                         StandardCharsets.UTF_8);
         if (!head.matches("(?s)HTTP/1\\.1 \\d{3} .*")) {
             throw new AdminFailure(
-                    "What listens at %s:%d is no Helenus node".formatted(host, port));
+                    "What listens at %s:%d is not a Helenus node".formatted(host, port));
         }
         int status = Integer.parseInt(head, 9, 12, 10);
         Json parsed;
@@ -129,11 +129,12 @@ public final class AdminClient {
             parsed = Json.parse(body);
         } catch (IllegalArgumentException e) {
             throw new AdminFailure(
-                    "The answer of %s:%d is cut off or %s".formatted(host, port, e.getMessage()));
+                    "The response from %s:%d is truncated or %s"
+                            .formatted(host, port, e.getMessage()));
         }
         if (!(parsed instanceof Json.Members members)) {
             throw new AdminFailure(
-                    "What listens at %s:%d is no Helenus node".formatted(host, port));
+                    "What listens at %s:%d is not a Helenus node".formatted(host, port));
         }
         if (status != STATUS_OK) {
             throw new AdminFailure(members.text("error"));

@@ -21,12 +21,12 @@ final class CompactionCommands {
     /// Says what was not done: which files of the tables took no part, and what was ended before its end.
     private static void printLeftOut(Json.Members answer, PrintWriter out) {
         for (String file : answer.texts("damaged")) {
-            out.println("Left out, as it is damaged: " + file);
+            out.println("Skipped damaged SSTable: " + file);
         }
         long stopped = answer.whole("stopped");
         if (stopped > 0) {
             out.println(
-                    "Not done: %d, stopped by an operator, by the node's end, or as the table was truncated or dropped"
+                    "Not done: %d, stopped by an operator, by a shutdown, or because the table was truncated or dropped"
                             .formatted(stopped));
         }
     }
@@ -337,7 +337,7 @@ final class CompactionCommands {
             String kind = KINDS.get(type);
             if (kind == null) {
                 throw usage(
-                        "'%s' is no type of compaction: %s"
+                        "'%s' is not a compaction type: %s"
                                 .formatted(
                                         type,
                                         String.join(

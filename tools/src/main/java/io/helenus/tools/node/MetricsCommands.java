@@ -238,7 +238,7 @@ final class MetricsCommands {
                 String duration = arguments.getLast();
                 if (!duration.matches("[0-9]{1,9}")) {
                     throw usage(
-                            "'%s' is no duration in milliseconds; a keyspace needs a table"
+                            "'%s' is not a duration in milliseconds; a keyspace needs a table"
                                     .formatted(duration));
                 }
                 parameters.put("duration_ms", duration);

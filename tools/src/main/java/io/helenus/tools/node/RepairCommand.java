@@ -32,11 +32,12 @@ final class RepairCommand extends CompactionCommands.OfTables {
     @Override
     void print(Json.Members answer, PrintWriter out) {
         if (answer.whole("tables") == 0) {
-            out.println("No table has several replicas here: there is nothing to repair.");
+            out.println(
+                    "No table on this node has more than one replica: there is nothing to repair.");
             return;
         }
         out.printf(
-                "%d tables were compared; replicas lacked something of %d partitions, and have it now. %s were sent.%n",
+                "Compared %d tables and repaired %d inconsistent partitions; %s sent.%n",
                 answer.whole("tables"),
                 answer.whole("partitions"),
                 Sizes.text(answer.whole("bytes")));

@@ -30,7 +30,7 @@ final class SnapshotCommands {
                 Matcher matcher = TEXT.matcher(value);
                 if (!matcher.matches()) {
                     throw new TypeConversionException(
-                            "'%s' is no duration such as 30m, 4h or 7d".formatted(value));
+                            "'%s' is not a duration such as 30m, 4h or 7d".formatted(value));
                 }
                 long unit =
                         switch (matcher.group(2)) {

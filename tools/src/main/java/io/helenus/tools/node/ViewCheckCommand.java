@@ -53,7 +53,7 @@ final class ViewCheckCommand extends NodeAction {
                 "%d rows of %s %s, of %d that it should have.%n",
                 differences,
                 name,
-                isRepairing ? "were repaired" : "are not what its table says",
+                isRepairing ? "were repaired" : "differ from the base table",
                 answer.whole("rows"));
     }
 

@@ -98,7 +98,7 @@ public final class Inputs {
         String problem =
                 switch (e) {
                     case CharacterCodingException _ ->
-                            "what comes there is not text in %s; --charset says what it is in"
+                            "the input is not text in %s; set its encoding with --charset"
                                     .formatted(charset);
                     case EOFException _ -> "it ends in the middle of compressed data";
                     default -> e.getMessage() == null ? e.toString() : e.getMessage();
@@ -198,7 +198,7 @@ public final class Inputs {
                 long end = filledTo - inf.getRemaining() + TRAILER_BYTES;
                 if (source.count() > end) {
                     throw new IOException(
-                            "its gzip data ends at byte %d, and what follows is none"
+                            "its gzip data ends at byte %d, and is followed by other data"
                                     .formatted(end));
                 }
             }

@@ -73,7 +73,7 @@ public enum BlobForm {
                         ? "it must begin with 0x and have two hexadecimal digits a byte"
                                 + (this == CQL ? "" : " (--blob base64 reads Base64)")
                         : "it must be in " + expected + ", as the others or --blob say";
-        return new BadRowException("'%s' is no blob: %s".formatted(shortened(text), form));
+        return new BadRowException("'%s' is not a valid blob: %s".formatted(shortened(text), form));
     }
 
     private static String shortened(String text) {

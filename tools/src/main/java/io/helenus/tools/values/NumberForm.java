@@ -109,7 +109,7 @@ public final class NumberForm implements NumberSyntax {
                         && value.precision() > 2;
         if (exponent >= 0 && digits > EXACT_DIGITS || isFromSpreadsheet) {
             throw new BadRowException(
-                    "'%s' is no whole number any more: its last digits were rounded away"
+                    "'%s' is not an exact integer: its last digits were rounded away"
                             .formatted(text));
         }
         BigDecimal stripped = value.stripTrailingZeros();

@@ -52,7 +52,6 @@ final class PythonBytes {
     }
 
     private static BadRowException wrong(int at) {
-        return new BadRowException(
-                "bytes as of Python end to be some at character %d".formatted(at));
+        return new BadRowException("invalid Python bytes literal at character %d".formatted(at));
     }
 }

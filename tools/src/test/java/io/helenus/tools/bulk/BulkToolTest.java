@@ -306,7 +306,7 @@ class BulkToolTest {
                 new Wrong(2, "--null is ','", with(export, "--null", ",")),
                 new Wrong(
                         2,
-                        "--null is of CSV, and the output is JSON",
+                        "--null applies to CSV, but the output is JSON",
                         with(export, "--format=json", "--null", "-")),
                 new Wrong(
                         2,
@@ -370,9 +370,9 @@ class BulkToolTest {
                         "I"),
                 new Wrong(
                         2,
-                        "--quote is of CSV, and the input is JSON",
+                        "--quote applies to CSV, but the input is JSON",
                         with(write, "--input", "I", "--format=json", "--quote", "'")),
-                new Wrong(2, "no size", with(write, "--input", "I", "--memory", "much")),
+                new Wrong(2, "not a size", with(write, "--input", "I", "--memory", "much")),
                 new Wrong(2, "--time-zone", with(write, "--input", "I", "--time-zone", "Mars")),
                 new Wrong(
                         1, "does not have", with(write, "--input", "I", "--columns", "country,x")),
@@ -416,7 +416,7 @@ class BulkToolTest {
                         "none"),
                 new Wrong(
                         1,
-                        "was not written to its end",
+                        "is incomplete: write it again",
                         "load",
                         "--table",
                         "ks.cities",
@@ -789,7 +789,7 @@ class BulkToolTest {
                                     "--output",
                                     path("system.csv")))
                     .isEqualTo(1);
-            assertThat(err).contains(table + " is the node's own, not data");
+            assertThat(err).contains(table + " is a system table");
         }
         assertThat(directory.resolve("system.csv.parts")).doesNotExist();
     }

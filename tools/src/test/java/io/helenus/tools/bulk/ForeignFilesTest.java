@@ -96,7 +96,7 @@ class ForeignFilesTest {
                         {"id":1,"ok":true,"pic":"AP8Q","n":12.0,"amt":"1,234.50","new":{"a":[1]}}
                         {"id":2,"ok":0,"pic":"yv4=","n":1e3,"amt":1.234,"new":null}
                         """,
-                        "Passed over    new,",
+                        "Skipped        new,",
                         "ok, pic, n, amt",
                         "[ok=true, pic=0x00ff10, n=12, amt=1234.50]",
                         "[ok=false, pic=0xcafe, n=1000, amt=1.234]"),
@@ -107,7 +107,7 @@ class ForeignFilesTest {
                         0,1,12.0,1234567890123.0,inf,True,b'\\x00\\xff\\x10',"['a', 'b']","[True, False]"
                         1,2,,,-inf,False,"b""it's\\n""\",,
                         """,
-                        "Passed over    (no name),",
+                        "Skipped        (no name),",
                         "n, big, dbl, ok, pic, tags, flags",
                         "[n=12, big=1234567890123, dbl=Infinity, ok=true, pic=0x00ff10, tags={'a',"
                                 + " 'b'}, flags=[true, false]]",

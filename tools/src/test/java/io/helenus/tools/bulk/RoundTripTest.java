@@ -620,8 +620,8 @@ class RoundTripTest {
             assertThat(imported(node, mixed)).as(node.err()).isEqualTo(1);
             assertThat(node.out()).contains("Rows written   3").contains("Rejected       2");
             assertThat(Files.readString(directory.resolve("rejected")))
-                    .contains("mixed.json:4: column c is of the primary key and missing")
-                    .contains("mixed.json:5: column c is of the primary key and missing");
+                    .contains("mixed.json:4: column c is part of the primary key and missing")
+                    .contains("mixed.json:5: column c is part of the primary key and missing");
             assertThat(node.rows("SELECT p, c, s, v FROM ks.t"))
                     .containsExactlyInAnyOrder(
                             "[p=1, c=7, s='one', v=8]",

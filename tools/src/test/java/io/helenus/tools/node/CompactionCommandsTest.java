@@ -31,8 +31,8 @@ class CompactionCommandsTest {
         assertThat(answered(1, List.of("/data/1.sst"))).isEqualTo(1);
         assertThat(printed.toString().lines())
                 .containsExactly(
-                        "Left out, as it is damaged: /data/1.sst",
-                        "Not done: 1, stopped by an operator, by the node's end, or as the table was"
+                        "Skipped damaged SSTable: /data/1.sst",
+                        "Not done: 1, stopped by an operator, by a shutdown, or because the table was"
                                 + " truncated or dropped");
     }
 

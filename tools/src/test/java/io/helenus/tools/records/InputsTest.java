@@ -82,7 +82,7 @@ class InputsTest {
         byte[] all = joined(first, SECOND.getBytes(StandardCharsets.UTF_8));
         assertThatThrownBy(() -> read(all, atATime))
                 .hasMessage(
-                        "its gzip data ends at byte %d, and what follows is none"
+                        "its gzip data ends at byte %d, and is followed by other data"
                                 .formatted(first.length));
     }
 

@@ -115,7 +115,7 @@ final class ManifestFormat {
                         ByteWriter.getLong(bytes, TABLE_ID_AT + Long.BYTES));
         if (!found.equals(tableId)) {
             throw new ManifestException(
-                    file, TABLE_ID_AT, "it is of table %s, not %s".formatted(found, tableId));
+                    file, TABLE_ID_AT, "it belongs to table %s, not %s".formatted(found, tableId));
         }
     }
 

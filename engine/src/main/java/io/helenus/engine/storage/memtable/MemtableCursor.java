@@ -179,7 +179,7 @@ public final class MemtableCursor implements RowCursor {
     private StripeMemory memory() {
         StripeMemory found = memory;
         if (found == null) {
-            throw new IllegalStateException("The walk is in no stripe");
+            throw new IllegalStateException("The cursor is not in a stripe");
         }
         return found;
     }
@@ -359,7 +359,7 @@ public final class MemtableCursor implements RowCursor {
     private RowList lists() {
         Stripe in = stripe;
         if (in == null) {
-            throw new IllegalStateException("The walk is in no stripe");
+            throw new IllegalStateException("The cursor is not in a stripe");
         }
         return in.lists();
     }

@@ -204,7 +204,7 @@ final class StripeMemory {
             blocks = Arrays.copyOf(blocks, 2 * blockChunks);
         }
         if (blockChunks == 1 << Integer.SIZE - BLOCK_BITS) {
-            throw new IllegalStateException("A stripe of a memtable has no room for more chunks");
+            throw new IllegalStateException("A memtable stripe has reached its chunk limit");
         }
         blocks[blockChunks] = chunk;
         bytes += chunk.length;

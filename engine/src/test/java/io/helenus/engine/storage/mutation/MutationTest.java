@@ -88,7 +88,7 @@ class MutationTest {
         MutationReader reader = new MutationReader().wrap(bytes, 0, bytes.length);
         assertThatThrownBy(reader::check)
                 .isInstanceOf(MutationFormatException.class)
-                .hasMessageContaining("an addition to a counter that no node has taken");
+                .hasMessageContaining("a counter increment that belongs to no node's shard");
     }
 
     @Test
