@@ -14,6 +14,17 @@ public final class Callbacks {
 
     private Callbacks() {}
 
+    /// Wraps a task for a scheduler whose future nothing reads, so that its failure is logged.
+    public static Runnable logged(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                LOG.error("A scheduled task failed", e);
+            }
+        };
+    }
+
     /// Runs the callback when and where [CompletionStage#whenComplete] does, and logs what it throws. A failure of
     /// the stage itself is the callback's to handle.
     public static <T extends @Nullable Object> void whenComplete(

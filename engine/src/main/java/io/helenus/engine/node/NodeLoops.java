@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.messaging.connection.Sockets;
 import io.helenus.engine.transport.EventLoops;
@@ -60,7 +61,7 @@ final class NodeLoops implements AutoCloseable {
                 }
                 Future<?> planned =
                         loop.schedule(
-                                () -> NodeThreads.runLogged(action),
+                                Callbacks.logged(action),
                                 delayNanos,
                                 TimeUnit.NANOSECONDS);
                 return () -> {

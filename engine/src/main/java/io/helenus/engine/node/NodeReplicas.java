@@ -86,7 +86,7 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     /// Runs a task when a stage has ended in any way. A dependent stage would swallow both a rejection by the executor,
     /// so that requests wait for their timeout, and what the task throws.
     static void after(CompletionStage<?> stage, Executor executor, Runnable task) {
-        Runnable logged = () -> NodeThreads.runLogged(task);
+        Runnable logged = Callbacks.logged(task);
         Callbacks.whenComplete(
                 stage,
                 (_, _) -> {

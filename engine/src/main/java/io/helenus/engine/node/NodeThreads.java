@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -94,19 +95,11 @@ public final class NodeThreads implements AutoCloseable {
             try {
                 var _ =
                         executor.schedule(
-                                () -> runLogged(action), delayNanos, TimeUnit.NANOSECONDS);
+                                Callbacks.logged(action), delayNanos, TimeUnit.NANOSECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("The node is shutting down", e);
             }
         };
-    }
-
-    static void runLogged(Runnable action) {
-        try {
-            action.run();
-        } catch (RuntimeException | Error e) {
-            LOG.error("A scheduled task failed", e);
-        }
     }
 
     /// Waits so long for what still runs; an interruption ends the waiting and is kept.

@@ -1,5 +1,6 @@
 package io.helenus.engine.transport;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.Request;
 import io.helenus.sstable.model.ByteWriter;
@@ -198,10 +199,10 @@ final class LoopState {
             retryScheduled = true;
             var _ =
                     eventLoop.schedule(
-                            () -> {
+                            Callbacks.logged(() -> {
                                 retryScheduled = false;
                                 retryWaiting();
-                            },
+                            }),
                             RETRY_MILLIS,
                             TimeUnit.MILLISECONDS);
         }

@@ -1,5 +1,6 @@
 package io.helenus.engine.transport;
 
+import io.helenus.engine.error.Callbacks;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -47,7 +48,7 @@ final class Patience {
 
     private void lookLater() {
         before = progress.figure();
-        next = loop.schedule(this::look, millis, TimeUnit.MILLISECONDS);
+        next = loop.schedule(Callbacks.logged(this::look), millis, TimeUnit.MILLISECONDS);
     }
 
     private void look() {
