@@ -108,7 +108,7 @@ class RestoreTest {
 
     /// Runs the command that the last warning ends with.
     private void doAsTheLogSays() {
-        String start = "take them in: helenus node ";
+        String start = "import them: helenus node ";
         String warning =
                 log.list.stream()
                         .map(ILoggingEvent::getFormattedMessage)

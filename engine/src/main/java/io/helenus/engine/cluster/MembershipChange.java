@@ -10,20 +10,18 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The way of one node into its cluster, or out of it.
+/// The steps by which one node bootstraps into its cluster or leaves it. Each step waits until all live nodes have
+/// applied the previous one.
 ///
-/// | the node is | reads ask                  | writes go also to            | it goes on when              |
-/// |-------------|----------------------------|------------------------------|------------------------------|
-/// | joining     | those who had its ranges   | it                           | all nodes know that, and it  |
-/// |             |                            |                              | has the rows                 |
-/// | arrived     | it                         | those who had its ranges     | all nodes know that          |
-/// | normal      | it                         |                              |                              |
-/// | leaving     | it                         | those who get its ranges     | all nodes know that, and     |
-/// |             |                            |                              | they have the rows           |
-/// | departed    | those who have its ranges  | it                           | all nodes know that, and     |
-/// |             |                            |                              | have what it kept for others |
+/// | node state | reads go to | writes also go to | the next step also waits for |
+/// |---|---|---|---|
+/// | joining | the old replicas | the node | streaming to the node |
+/// | arrived | the node | the old replicas | |
+/// | normal | the node | | |
+/// | leaving | the node | the new replicas | streaming to the new replicas |
+/// | departed | the new replicas | the node | the handover of its hints and batchlog |
 ///
-/// Rows are moved for one node at a time: others wait. Without tables of users nobody waits for anything.
+/// Only one node streams at a time. A cluster without user tables does not wait.
 public final class MembershipChange implements StagedChange {
     private static final Done DONE = new Done();
 

@@ -90,6 +90,9 @@
 /// | relocation     | text keyspace · u8 1 if its rows have moved · list of (text option ·     |
 /// |                | text value) of the previous replication                                  |
 ///
+/// *Take over* switches reads to the new replicas once streaming has finished. *Place rows* records that every row is on
+/// its replicas; only a cluster of a release without replication lacks that mark, until it is repaired.
+///
 /// Host ids ascend as `UUID.compareTo` orders them. Limits: 256 bytes a name, 1024 tokens of a node,
 /// 4096 nodes with 262 144 tokens, 63 members, 16 MiB a transformation, 64 MiB a schema. Oversized, unknown
 /// or trailing data is rejected with its byte offset.

@@ -23,7 +23,8 @@
 /// 1. `Hints` starts a replay about a second after gossip reports the target up, or 10 s after storing a hint for a
 ///    target that is already up. At most `max_hints_delivery_threads` targets are served at a time.
 /// 2. `HintReplay` reads the target's files, oldest first, and skips expired hints. It sends a page of up to 1,024
-///    hints or about 1 MiB and waits for all responses. `hinted_handoff_throttle` limits the rate.
+///    hints or about 1 MiB and waits for all responses. `hinted_handoff_throttle` limits the rate, and a low one also
+///    makes pages smaller.
 /// 3. `HintSender` removes the mutations of tables that were dropped or truncated since, and sends the hint as a write
 ///    with its original timestamps. If the target has left the cluster or no longer owns the rows, `ReplayWriter` sends
 ///    it to the current replicas instead.
@@ -32,15 +33,16 @@
 /// 5. A timeout or an overloaded target ends the replay. It resumes at the first unacknowledged hint, after a delay
 ///    that doubles from 2 s to 64 s. A hint that fails ten times while later ones succeed is dropped and logged.
 ///
-/// A decommissioning node replays all its hints before it leaves. If a target is down, another node takes over its
-/// hints.
+/// A decommissioning node replays all its hints before it leaves. If a target is down, another node stores the hints
+/// for that target.
 ///
 /// # Guarantees
 ///
 /// Hints are best effort: none is stored for a target that has been down longer than `max_hint_window`, or when the
 /// queue or the disk is full. Read repair and anti-entropy repair cover those writes.
 ///
-/// A hint survives a process crash once its `Written` callback has run, usually within a millisecond, and a power loss
+/// A hint survives a process crash once the callback that was passed with it (`Written`) has run,
+/// usually within a millisecond, and a power loss
 /// after `hints_flush_period`. A failed fsync is logged, and [io.helenus.engine.hints.Hints#forceAll] reports it to
 /// every caller whose hints it may have covered.
 ///

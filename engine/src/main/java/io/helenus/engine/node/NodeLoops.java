@@ -60,10 +60,7 @@ final class NodeLoops implements AutoCloseable {
                     return null;
                 }
                 Future<?> planned =
-                        loop.schedule(
-                                Callbacks.logged(action),
-                                delayNanos,
-                                TimeUnit.NANOSECONDS);
+                        loop.schedule(Callbacks.logged(action), delayNanos, TimeUnit.NANOSECONDS);
                 return () -> {
                     if (loop.inEventLoop()) {
                         boolean _ = planned.cancel(false);

@@ -11,7 +11,7 @@
 /// | `PaxosRequests` | the dependencies that all requests share |
 /// | `ConditionalWrite` | the statement's callbacks: evaluate the conditions, receive the outcome |
 /// | `Proposer` | the proposer's state machine, without I/O |
-/// | `PaxosDriver` | runs the phases of one request, on the event loop until a phase has to block |
+/// | `PaxosDriver` | schedules the phases of a `PaxosRequest`, on the event loop until a phase has to block |
 /// | `PaxosRound` | sends one prepare or propose message to the replicas and collects the responses |
 /// | `PaxosAcceptor` | the replica's side of prepare and propose |
 /// | `PaxosState`, `PaxosStateRow` | an acceptor's state for one partition, and its row in `system.paxos` |
@@ -26,9 +26,11 @@
 ///    the replica's last accepted proposal, its last commit, and the rows that the conditions need.
 /// 2. **Evaluate** (`PaxosRequest.decide`). The coordinator checks the conditions and builds the mutation.
 /// 3. **Propose** (`PaxosRequest.propose`). Once a quorum has accepted the mutation, it is decided.
-/// 4. **Commit** (`PaxosRequest.commit`). The coordinator sends the mutation to all replicas as an ordinary write
-///    ([io.helenus.engine.coordinator.write.WriteRound]), so a replica that misses it gets a hint. The same write carries a
-///    *commit marker* for `system.paxos`. The client gets its response when the statement's non-serial consistency level
+/// 4. **Commit** (`PaxosRequest.commit`). The coordinator sends the mutation to all replicas through the write path
+///    ([io.helenus.engine.coordinator.write.WriteRound]), so a replica that misses it gets a hint. Unlike an ordinary
+///    write, a replica fsyncs it before it acknowledges. The same write carries a *commit marker*: the ballot, stored as
+///    `most_recent_commit_at` in `system.paxos`.
+///    The client gets its response when the statement's non-serial consistency level
 ///    is met. A timeout at this point has write type `SIMPLE`, because the mutation is already decided.
 ///
 /// If prepare finds an accepted proposal that is not committed, the coordinator first proposes it again and commits it to

@@ -23,7 +23,8 @@
 ///
 /// 1. The node registers its tokens and becomes `JOINING`. It is now a *pending replica* of its ranges: it receives
 ///    writes, while reads still go to the old replicas.
-/// 2. It waits until all live nodes have applied that entry, and then for the longest write timeout, so that no write
+/// 2. It waits until all live nodes have applied that entry, and then for as long as a write can take (the LWT
+///    timeout plus the write timeout, or the counter timeout if that is longer and there are counters), so that no write
 ///    with the old replica set is still in flight.
 /// 3. `RangeStreamer` reads the ranges page by page from the sources, compares each page with the local rows, and writes
 ///    what is missing, with tombstones and original timestamps. Client writes may interleave in any order. After a restart

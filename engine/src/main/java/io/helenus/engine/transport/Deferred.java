@@ -1,7 +1,7 @@
 package io.helenus.engine.transport;
 
-import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.coordinator.read.AsyncRead;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.Recipient;
@@ -323,7 +323,9 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
             if (!patient) {
                 var _ =
                         loop.eventLoop.schedule(
-                                Callbacks.logged(this::giveUpWaiting), ROOM_MILLIS_MAX, TimeUnit.MILLISECONDS);
+                                Callbacks.logged(this::giveUpWaiting),
+                                ROOM_MILLIS_MAX,
+                                TimeUnit.MILLISECONDS);
             }
             loop.shared.results.awaitNeeded(this);
         });

@@ -52,7 +52,8 @@
 /// 3. The read waits for every acknowledgement before it returns, so a later quorum read cannot return older data. If a
 ///    replica refuses the write, the client gets a read failure; if it does not respond, a read timeout.
 ///
-/// One exception remains: a write that was never acknowledged may be read and then disappear when its range moves.
+/// Quorum reads are therefore monotonic, with one exception:
+/// a write that was never acknowledged may be read and then disappear when its range moves.
 ///
 /// Replicas omit tombstones older than `gc_grace_seconds` ([io.helenus.engine.replica.protocol.GracePeriod]). Otherwise
 /// read repair would copy them back to replicas that have purged them.

@@ -30,7 +30,7 @@
 /// # Deadlines and backpressure
 ///
 /// A write's deadline counts from the choice of its replicas, and no acknowledgement counts after it. Topology changes
-/// rely on this: they wait for the longest write timeout before they stream.
+/// rely on this: before they stream, they wait for as long as any write can take.
 ///
 /// An overloaded replica rejects the write. The coordinator resends it after 10 to 200 ms while the client is still
 /// waiting, and otherwise stores a hint.
