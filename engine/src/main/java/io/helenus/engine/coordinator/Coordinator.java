@@ -90,11 +90,14 @@ public final class Coordinator {
         counterClock = new CounterClock(environment.hostId(), environment.wallMicros());
         environment.clock().track(counterClock);
         barrier = new DurabilityBarrier(storage, environment);
+        // Counter tables have no LWTs, so a slow LWT need not hold up increments that share its
+        // lock stripe.
+        PartitionLocks counterLocks = new PartitionLocks(environment.queued());
         counters =
                 new CounterLeader(
                         this::newReads,
                         this::readFailed,
-                        queues,
+                        counterLocks,
                         counterClock,
                         environment.queued());
         replicas = environment.replicas();

@@ -181,7 +181,10 @@ final class GossipingNode implements AutoCloseable {
                 discoveryNanos,
                 standard.generationAheadSecondsMax(),
                 standard.clockSkewMicrosMax(),
-                new DetectorSettings(8, 1000, 100 * MILLI, 100 * MILLI, 5_000 * MILLI));
+                // Convicts after about 2 s. The local pause must be shorter than that, or a stall
+                // of this JVM
+                // makes its nodes convict each other.
+                new DetectorSettings(16, 1000, 100 * MILLI, 100 * MILLI, 500 * MILLI));
     }
 
     /// An address that nobody listens at.
