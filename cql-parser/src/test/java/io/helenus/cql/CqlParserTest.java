@@ -11,6 +11,7 @@ import io.helenus.cql.ast.Position;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Term;
 import io.helenus.cql.ast.Use;
+import io.helenus.testing.Effort;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -228,7 +229,7 @@ class CqlParserTest {
             CqlStatement statement = CqlParser.parse(nested.text(depth));
             assertThat(CqlParser.parse(CqlFormatter.format(statement))).isEqualTo(statement);
         }
-        for (int depth : new int[] {201, 5_000, 50_000}) {
+        for (int depth : new int[] {201, 5_000, Effort.tries(50_000)}) {
             String cql = nested.text(depth);
             assertThatThrownBy(() -> CqlParser.parse(cql))
                     .isInstanceOf(CqlSyntaxException.class)

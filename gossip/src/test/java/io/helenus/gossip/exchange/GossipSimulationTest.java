@@ -97,7 +97,7 @@ final class GossipSimulationTest {
 
     @Test
     void theSameSeedGivesTheSameMessages() {
-        for (long seed = 1; seed <= 4; seed++) {
+        for (long seed = 1; seed <= Effort.tries(4); seed++) {
             long first = new GossipScenario(seed, GossipRules.STANDARD).run();
             long second = new GossipScenario(seed, GossipRules.STANDARD).run();
             assertThat(second).as("trace hash of seed %d", seed).isEqualTo(first);

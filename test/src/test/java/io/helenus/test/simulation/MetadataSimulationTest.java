@@ -86,7 +86,7 @@ final class MetadataSimulationTest {
 
     @Test
     void theSameSeedGivesTheSameMessages() {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= Effort.tries(3); seed++) {
             long first = new MetadataScenario(seed, MetadataBug.NONE, false).run();
             long second = new MetadataScenario(seed, MetadataBug.NONE, true).run();
             long other = new MetadataScenario(seed + 1, MetadataBug.NONE, false).run();

@@ -91,7 +91,7 @@ final class DataSimulationTest {
 
     @Test
     void theSameSeedGivesTheSameMessages() {
-        for (long seed = 1; seed <= 3; seed++) {
+        for (long seed = 1; seed <= Effort.tries(3); seed++) {
             long first = new DataScenario(seed, false).run();
             long second = new DataScenario(seed, true).run();
             long other = new DataScenario(seed + 1, false).run();
