@@ -14,14 +14,19 @@ public final class FeatureLevel {
     /// Every node supports internode version 4, and the metadata has [TopologyOperations].
     public static final int THREE = 3;
 
+    /// Every node supports internode version 5, backups and cold storage.
+    public static final int FOUR = 4;
+
     /// The highest level that this release supports.
-    public static final int CURRENT = THREE;
+    public static final int CURRENT = FOUR;
 
     private FeatureLevel() {}
 
     /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
     public static int messagingVersion(int level) {
-        if (level >= THREE) {
+        if (level >= FOUR) {
+            return MessagingVersion.V5;
+        } else if (level >= THREE) {
             return MessagingVersion.V4;
         }
         return level >= TWO ? MessagingVersion.V3 : MessagingVersion.V2;

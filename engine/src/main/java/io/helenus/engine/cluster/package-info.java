@@ -93,7 +93,7 @@
 /// | 25 create      | as kind 1 · changes, which are the grants to the creator                 |
 /// | node           | u128 host id · endpoint · endpoint for clients · text data centre ·      |
 /// |                | text rack · u8 state · text release · list of i64 tokens, ascending      |
-/// | state          | u8 format (feature level plus 1) · i64 feature level (from format 3) ·   |
+/// | state          | u8 format (level plus 1, at most 4) · i64 feature level (from format 3) ·   |
 /// |                | u128 cluster id · text name · i64 epoch · u128 hash ·    |
 /// |                | u128 last proposer · list of node, ascending by host id · list of u128   |
 /// |                | members, ascending · list of (u128 proposal · i64 epoch), ascending by   |

@@ -12,11 +12,14 @@ public final class MessagingVersion {
     /// Adds the origin of a write to its payload, and SSTable streaming.
     public static final int V4 = 4;
 
+    /// Adds the selected columns to a read, and the verbs of backups.
+    public static final int V5 = 5;
+
     /// The oldest version that this release supports.
     public static final int OLDEST = V2;
 
     /// The newest version that this release supports.
-    public static final int CURRENT = V4;
+    public static final int CURRENT = V5;
 
     private MessagingVersion() {}
 

@@ -74,7 +74,7 @@ final class FeatureLevelTest {
                 assertThat(fileVersion(node)).isEqualTo(4);
             }
             assertThat(announce(cluster, one, 3, OLD).told("Refused"))
-                    .contains("supports feature level 1, but the cluster requires level 3");
+                    .contains("supports feature level 1, but the cluster requires level 4");
             Outcome join =
                     cluster.await(
                             one.service.propose(_ ->
