@@ -473,3 +473,7 @@
 #   key_command: ""
 #   # Keys that some files still have after a rotation; 'nodetool encryptionstatus' shows which.
 #   previous_key_files: []
+
+# The object store for backups, point-in-time restore and cold storage (tools/BACKUP.md), the same on all nodes:
+# file:///path or s3://bucket/prefix. tools/OBJECT_STORES.md describes endpoints and credentials.
+# backup_location: ""

@@ -378,6 +378,7 @@ record Setting<T>(String name, ValueKind<T> kind, Function<SettingValues, T> byD
     static final GuardrailSettings GUARDRAILS = new GuardrailSettings();
     static final AuditSettings AUDIT = new AuditSettings();
     static final EncryptionSettings ENCRYPTION = new EncryptionSettings();
+    static final BackupSettings BACKUP = new BackupSettings();
 
     /// Settings that are defined in classes of their own. They follow [#GENERAL].
     private static final List<List<Setting<?>>> GROUPS =
@@ -388,7 +389,8 @@ record Setting<T>(String name, ValueKind<T> kind, Function<SettingValues, T> byD
                     AUTHENTICATION.all(),
                     AUTHORIZATION.all(),
                     AUDIT.all(),
-                    ENCRYPTION.all());
+                    ENCRYPTION.all(),
+                    BACKUP.all());
 
     private static final List<Setting<?>> GENERAL =
             List.of(

@@ -6,6 +6,7 @@ import io.helenus.engine.auth.AuthorizerOptions;
 import io.helenus.engine.authentication.AuthenticationOptions;
 import io.helenus.engine.encryption.EncryptionOptions;
 import io.helenus.engine.hints.HintsOptions;
+import io.helenus.engine.objectstore.StoreLocation;
 import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.tls.TlsOptions;
 import io.helenus.engine.transport.TransportOptions;
@@ -478,6 +479,11 @@ public final class Settings {
     /// `authorizer`, `network_authorizer` and `cidr_authorizer`.
     public AuthorizerOptions authorization() {
         return Setting.AUTHORIZATION.options(values, authentication());
+    }
+
+    /// The object store for backups, the archive and cold storage.
+    public Optional<StoreLocation> backupLocation() {
+        return values.get(Setting.BACKUP.location);
     }
 
     /// `audit_logging_options`.

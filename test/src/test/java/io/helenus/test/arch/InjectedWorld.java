@@ -35,6 +35,7 @@ abstract class InjectedWorld {
             Set.of(
                     "io.helenus.engine", // the embeddable entry point
                     "io.helenus.engine.node",
+                    "io.helenus.engine.node.backup",
                     "io.helenus.engine.node.monitoring",
                     "io.helenus.engine.node.tables",
                     "io.helenus.commitlog.LogAgentRunner"); // drives an agent on a thread of its

@@ -119,6 +119,7 @@ abstract class ModuleDirections {
         return Stream.of(
                 Layer.of("engine.error"),
                 Layer.of("engine.json"),
+                Layer.of("engine.objectstore"),
                 Layer.of("engine.metrics", "gossip", "engine.error"),
                 Layer.of("engine.tls", "engine.metrics"),
                 Layer.of("engine.types", "sstable", "engine.error"),
@@ -451,6 +452,7 @@ abstract class ModuleDirections {
                 Layer.of(
                         "engine.config",
                         "engine.auth",
+                        "engine.objectstore",
                         "engine.encryption",
                         "engine.guardrails",
                         "engine.audit",

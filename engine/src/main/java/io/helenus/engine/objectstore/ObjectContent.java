@@ -1,0 +1,23 @@
+package io.helenus.engine.objectstore;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+
+/// The length checks that all stores share.
+final class ObjectContent {
+    private ObjectContent() {}
+
+    /// Reads the next bytes of an upload.
+    static void readFully(InputStream content, byte[] into, int length, String key)
+            throws IOException {
+        if (content.readNBytes(into, 0, length) < length) {
+            throw new EOFException(
+                    "The content for the object %s is shorter than announced".formatted(key));
+        }
+    }
+
+    static String beyondEnd(long offset, int length) {
+        return "the object ends before byte %d".formatted(offset + length);
+    }
+}
