@@ -109,7 +109,10 @@ public final class Helenus implements AutoCloseable {
             Clock clock)
             throws IOException {
         NodeOptions options = options(settings, nativeAddress, death);
-        NodeFiles files = NodeFiles.nio().withEncryption(options, settings.encryption());
+        NodeFiles files =
+                NodeFiles.nio()
+                        .withEncryption(options, settings.encryption())
+                        .withLocation(settings);
         return new Helenus(Node.start(options, clock, files));
     }
 

@@ -1,5 +1,7 @@
 package io.helenus.engine.encryption;
 
+import static io.helenus.engine.encryption.EncryptedBytes.readAll;
+
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptFileException;
@@ -46,14 +48,6 @@ final class EncryptedMetadataFiles implements MetadataFiles {
             encryptOver(name, plain);
         }
         return plain;
-    }
-
-    private static byte[] readAll(BlockFile content) throws IOException {
-        ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(content.size()));
-        while (all.hasRemaining() && content.read(all, all.position()) >= 0) {
-            // read on
-        }
-        return all.array();
     }
 
     /// Gives a file new content, atomically and durably.

@@ -68,6 +68,11 @@ public final class EncryptionAtRest implements AutoCloseable {
         return storage;
     }
 
+    /// The files below the encryption, with their stored bytes.
+    public StorageFiles rawStorage() {
+        return rawStorage;
+    }
+
     public LogFiles log() {
         return log;
     }

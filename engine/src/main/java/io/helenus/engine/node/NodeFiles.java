@@ -2,10 +2,13 @@ package io.helenus.engine.node;
 
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.encryption.EncryptionAtRest;
 import io.helenus.engine.encryption.EncryptionOptions;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.NioMetadataFiles;
+import io.helenus.engine.node.backup.NodeLocation;
+import io.helenus.engine.objectstore.StoreLocation;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import java.io.IOException;
@@ -16,11 +19,21 @@ import org.jspecify.annotations.Nullable;
 /// around them.
 ///
 /// @param encryption that these file systems apply; null if the node has no keys and no encrypted files
+/// @param location null without `backup_location`
 public record NodeFiles(
         StorageFiles storage,
         LogFiles log,
         Metadata metadata,
-        @Nullable EncryptionAtRest encryption) {
+        @Nullable EncryptionAtRest encryption,
+        @Nullable NodeLocation location) {
+    public NodeFiles(
+            StorageFiles storage,
+            LogFiles log,
+            Metadata metadata,
+            @Nullable EncryptionAtRest encryption) {
+        this(storage, log, metadata, encryption, null);
+    }
+
     public NodeFiles(StorageFiles storage, LogFiles log, Metadata metadata) {
         this(storage, log, metadata, null);
     }
@@ -36,6 +49,20 @@ public record NodeFiles(
     public NodeFiles withEncryption(NodeOptions options, EncryptionOptions wanted)
             throws IOException {
         return NodeEncryption.wrap(this, options, wanted);
+    }
+
+    /// These file systems with the object store of `backup_location`, if that is set. Applied after the encryption.
+    public NodeFiles withLocation(Settings settings) throws IOException {
+        StoreLocation wanted = settings.backupLocation().orElse(null);
+        if (wanted == null) {
+            return this;
+        }
+        return new NodeFiles(
+                storage,
+                log,
+                metadata,
+                encryption,
+                NodeLocation.open(wanted, settings, storage, encryption));
     }
 
     public static NodeFiles nio() {

@@ -58,7 +58,8 @@ abstract class ModuleDirections {
                         outerPackages(),
                         operatorPackages(),
                         configurationPackages(),
-                        monitoringPackages())
+                        monitoringPackages(),
+                        backupPackages())
                 .flatMap(s -> s);
     }
 
@@ -344,6 +345,36 @@ abstract class ModuleDirections {
                         "engine.storage",
                         "engine.transfer",
                         "engine.transport"));
+    }
+
+    /// Cluster backups, and the SSTable objects that they share with the archive and cold storage.
+    private static Stream<Layer> backupPackages() {
+        return Stream.of(
+                Layer.of(
+                        "engine.backup.objects",
+                        "sstable",
+                        "engine.error",
+                        "engine.json",
+                        "engine.objectstore",
+                        "engine.storage"),
+                Layer.of(
+                        "engine.backup",
+                        "gossip",
+                        "sstable",
+                        "engine.admin",
+                        "engine.backup.objects",
+                        "engine.cluster",
+                        "engine.encryption",
+                        "engine.error",
+                        "engine.json",
+                        "engine.messaging",
+                        "engine.metrics",
+                        "engine.objectstore",
+                        "engine.placement",
+                        "engine.repair",
+                        "engine.schema",
+                        "engine.storage",
+                        "engine.transfer"));
     }
 
     /// What operators use.

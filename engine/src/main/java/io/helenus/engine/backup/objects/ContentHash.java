@@ -1,0 +1,32 @@
+package io.helenus.engine.backup.objects;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+
+/// Computes the name and size of an object from its bytes.
+final class ContentHash {
+    private final MessageDigest digest;
+    private long bytes;
+
+    ContentHash() {
+        try {
+            digest = MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
+    }
+
+    void update(byte[] array, int offset, int length) {
+        digest.update(array, offset, length);
+        bytes += length;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    StoredObject finish() {
+        return new StoredObject(HexFormat.of().formatHex(digest.digest()), bytes);
+    }
+}

@@ -1,0 +1,23 @@
+package io.helenus.engine.backup.objects;
+
+import io.helenus.engine.json.Json;
+import io.helenus.engine.objectstore.ObjectStore;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.List;
+
+/// Reads and writes the documents of references and sweeps.
+final class HashLists {
+    private static final String MEMBER = "objects";
+
+    private HashLists() {}
+
+    static void write(ObjectStore store, String key, Collection<String> hashes) throws IOException {
+        JsonDocuments.write(store, key, Json.object().putTexts(MEMBER, hashes));
+    }
+
+    /// Empty if the document has been deleted.
+    static List<String> read(ObjectStore store, String key) throws IOException {
+        return JsonDocuments.find(store, key).map(json -> json.texts(MEMBER)).orElse(List.of());
+    }
+}

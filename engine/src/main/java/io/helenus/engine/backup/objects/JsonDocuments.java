@@ -1,0 +1,76 @@
+package io.helenus.engine.backup.objects;
+
+import io.helenus.engine.error.NewerVersionException;
+import io.helenus.engine.json.Json;
+import io.helenus.engine.objectstore.ObjectNotFoundException;
+import io.helenus.engine.objectstore.ObjectStore;
+import io.helenus.engine.objectstore.ObjectStoreException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/// Stores JSON objects with a version and a checksum; the package describes the format.
+public final class JsonDocuments {
+    private static final int VERSION = 1;
+
+    private JsonDocuments() {}
+
+    public static byte[] encode(Json.Members content) {
+        return Json.object()
+                .put("version", VERSION)
+                .put("crc32c", checksum(content))
+                .put("content", content)
+                .text()
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    public static void write(ObjectStore store, String key, Json.Members content)
+            throws IOException {
+        store.put(key, encode(content));
+    }
+
+    /// @throws ObjectNotFoundException if there is no such object
+    /// @throws DamagedObjectException if it is not an intact document
+    public static Json.Members read(ObjectStore store, String key) throws IOException {
+        Json.Members document = parse(store.get(key));
+        int version = (int) document.whole("version");
+        if (version > VERSION) {
+            String name = "The object " + store.location().describe(key);
+            throw new ObjectStoreException(
+                    String.valueOf(new NewerVersionException(name, version, VERSION).getMessage()));
+        }
+        Json.Members content = document.object("content");
+        if (version < 1 || document.whole("crc32c") != checksum(content)) {
+            throw new DamagedObjectException(store, key, "it is not JSON with a valid checksum");
+        }
+        return content;
+    }
+
+    /// Like [#read], but empty if there is no such object.
+    public static Optional<Json.Members> find(ObjectStore store, String key) throws IOException {
+        try {
+            return Optional.of(read(store, key));
+        } catch (ObjectNotFoundException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// An empty object if the bytes are not a JSON object.
+    private static Json.Members parse(byte[] bytes) {
+        try {
+            return Json.parse(new String(bytes, StandardCharsets.UTF_8))
+                            instanceof Json.Members members
+                    ? members
+                    : Json.object();
+        } catch (IllegalArgumentException _) {
+            return Json.object();
+        }
+    }
+
+    private static long checksum(Json.Members content) {
+        CRC32C crc = new CRC32C();
+        crc.update(content.text().getBytes(StandardCharsets.UTF_8));
+        return crc.getValue();
+    }
+}

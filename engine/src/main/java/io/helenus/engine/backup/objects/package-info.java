@@ -1,0 +1,42 @@
+/// SSTables in an object store, named by their content. Backups, the archive and cold storage share these objects, and
+/// so do all clusters that use one location.
+///
+/// | class | job |
+/// |---|---|
+/// | `SSTableObjects` | the entry point: references, downloads, verification and garbage collection |
+/// | `SSTableUploader` | hashes a node's SSTables and uploads those that the store lacks |
+/// | `GarbageCollector`, `Sweeps` | delete unreferenced objects; exclude concurrent uploads |
+/// | `JsonDocuments` | the envelope of all JSON objects |
+///
+/// **Threads.** Every method blocks. Any thread except an event loop may call them, on several nodes at once.
+///
+/// # Keys
+///
+/// | key | content |
+/// |---|---|
+/// | `sstables/HASH` | an SSTable as it is stored on disk, encrypted if the file is; HASH is its SHA-256 in hexadecimal |
+/// | `references/NAME` | a document with `objects`, a list of hashes that must not be deleted |
+/// | `sweeps/ID` | a document with `objects`, the hashes that a garbage collection is about to delete |
+/// | `damaged/HASH` | empty; a verification found this object damaged, so the next upload replaces it |
+///
+/// A *document* is the JSON object `{"version": 1, "crc32c": N, "content": {…}}`. The checksum covers the UTF-8 of
+/// `content`, written without blanks.
+///
+/// # Garbage collection
+///
+/// An object is garbage if no reference lists it. An upload may want to reuse an object at the moment when a collector
+/// deletes it, and an object store has no locks, so each side writes its intention before it reads the other's:
+///
+/// | upload | collection |
+/// |---|---|
+/// | 1. write the reference | 1. write a sweep with the unreferenced objects |
+/// | 2. wait for the sweeps that list one of its objects | 2. read all references again |
+/// | 3. upload the objects that do not exist | 3. delete what is still unreferenced, then the sweep |
+///
+/// At least one side sees the other, provided that listings are strongly consistent. A collector starts no deletion later
+/// than five minutes after it wrote its sweep. A sweep that is fifteen minutes old by the store's clock is therefore
+/// ignored, as that of a collector that has crashed. A reference that cannot be read stops the collection.
+@NullMarked
+package io.helenus.engine.backup.objects;
+
+import org.jspecify.annotations.NullMarked;
