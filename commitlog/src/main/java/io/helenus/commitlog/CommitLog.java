@@ -68,6 +68,8 @@ public final class CommitLog implements AutoCloseable {
     private volatile boolean closed;
     private volatile int wantedBytes; // a record of this size found no room
 
+    private volatile long retainedFromSegment = Long.MAX_VALUE;
+
     // Set once.
     private volatile @Nullable CommitLogException failure;
 
@@ -360,6 +362,69 @@ public final class CommitLog implements AutoCloseable {
         }
     }
 
+    /// Keeps the segment of a position and all later ones for [#read], also when they are clean. To keep segments
+    /// from before [#open], call it before [#replay].
+    public void retainFrom(long position) {
+        long segmentId = LogPosition.segmentId(position);
+        if (segmentId != retainedFromSegment) {
+            retainedFromSegment = segmentId;
+            preparer.wake();
+        }
+    }
+
+    boolean isRetained(Segment segment) {
+        return segment.id >= retainedFromSegment;
+    }
+
+    /// Whether the segment of a position is still in the log, and replay has found no damage from there on.
+    public boolean isReadableFrom(long position) {
+        long first = LogPosition.segmentId(position);
+        List<Segment> later = Arrays.stream(segments).filter(each -> each.id >= first).toList();
+        return !later.isEmpty()
+                && later.getFirst().id == first
+                && later.stream().noneMatch(each -> each.damaged);
+    }
+
+    /// The size of the log after a position, counting all segments but the active one as full.
+    public long bytesAfter(long position) {
+        long tail = position();
+        long bytes = LogPosition.offset(tail) - (long) LogPosition.offset(position);
+        for (Segment segment : segments) {
+            if (segment.id >= LogPosition.segmentId(position)
+                    && segment.id < LogPosition.segmentId(tail)) {
+                bytes += segment.capacity;
+            }
+        }
+        return Math.max(0, bytes);
+    }
+
+    /// Reads the records after one position, up to and including another, while appends go on. Blocks.
+    ///
+    /// @param from a position that [#retainFrom] protects
+    /// @param to a position that [#position] has returned
+    /// @throws CorruptSegmentException if a record is damaged
+    public void read(long from, long to, ReplayVisitor visitor) throws IOException {
+        SegmentReader reader = new SegmentReader(environment.files(), ReplayProgress.NONE, 0);
+        for (Segment segment : segments) {
+            if (segment.id >= LogPosition.segmentId(from)
+                    && segment.id <= LogPosition.segmentId(to)) {
+                int start =
+                        segment.id == LogPosition.segmentId(from)
+                                ? LogPosition.offset(from)
+                                : SegmentFormat.RECORDS_AT;
+                // The tail of an earlier segment is final. Of one from before the start it is
+                // unknown.
+                int end =
+                        segment.id == LogPosition.segmentId(to)
+                                ? LogPosition.offset(to)
+                                : segmentsToReplay.contains(segment)
+                                        ? SegmentReader.UNKNOWN_END
+                                        : segment.tail;
+                reader.read(segment.path, start, end, visitor);
+            }
+        }
+    }
+
     /// Reads all segments from before [#open], oldest first, and shows each record to the visitor. A
     /// segment stays until every table that the visitor retained in it is marked clean. Call it once;
     /// appends may already go on. What a process has written and not forced when it ended is forced now:
@@ -562,7 +627,7 @@ public final class CommitLog implements AutoCloseable {
     boolean release(Segment segment) {
         lock();
         try {
-            if (segment.awaitsReplay || !segment.dirty.isEmpty()) {
+            if (segment.awaitsReplay || !segment.dirty.isEmpty() || isRetained(segment)) {
                 return false;
             }
             segments =

@@ -514,7 +514,10 @@ final class Preparer implements LogAgent {
             failed = closeAll(unused, failed);
             failed = deleteUnused(unused, failed);
         }
-        if (last != null && last.tail == SegmentFormat.RECORDS_AT && log().segments().length > 1) {
+        if (last != null
+                && last.tail == SegmentFormat.RECORDS_AT
+                && log().segments().length > 1
+                && !log().isRetained(last)) {
             failed = deleteUnused(last, failed); // the ones before it keep the ids going
         }
         tellWaiters();

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads one segment after the other through a buffer of its own. Belongs to one thread.
 final class SegmentReader {
+    static final int UNKNOWN_END = -1;
+
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
     private static final int BUFFER_BYTES = 64 << 10;
@@ -53,10 +55,17 @@ final class SegmentReader {
     }
 
     void read(Path path, ReplayVisitor visitor) throws IOException {
+        read(path, SegmentFormat.RECORDS_AT, UNKNOWN_END, visitor);
+    }
+
+    /// @param from the offset of the first record to read
+    /// @param to the offset where the last one ends, or [#UNKNOWN_END]
+    void read(Path path, int from, int to, ReplayVisitor visitor) throws IOException {
         try (LogFile file = files.openForRead(path)) {
             long size = file.size();
             try {
-                new Pass(path, file, (int) Math.min(size, Integer.MAX_VALUE)).run(visitor);
+                new Pass(path, file, (int) Math.min(size, Integer.MAX_VALUE))
+                        .run(from, to, visitor);
             } finally {
                 bytesBefore += size;
             }
@@ -100,14 +109,17 @@ final class SegmentReader {
             return key;
         }
 
-        void run(ReplayVisitor visitor) throws IOException {
-            int at = SegmentFormat.RECORDS_AT;
-            while (!(sealed && at == durableTo)) {
+        void run(int from, int to, ReplayVisitor visitor) throws IOException {
+            int at = from;
+            while (at != to && !(sealed && at == durableTo)) {
                 String wrong = check(at);
                 if (wrong != null) {
                     if (at < durableTo) {
                         throw new CorruptSegmentException(
                                 path, at, wrong + ", before the durable mark at " + durableTo);
+                    }
+                    if (at < to) {
+                        throw new CorruptSegmentException(path, at, wrong);
                     }
                     if (at > durableTo) {
                         unforced.add(path);

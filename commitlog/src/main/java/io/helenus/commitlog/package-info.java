@@ -17,6 +17,9 @@
 /// positions compare in log order. The position of a record is where the record *ends*: the log up
 /// to that position holds the record. Segment ids only ever grow, also over restarts.
 ///
+/// **Following the log.** [CommitLog#read] reads records while appends go on, and [CommitLog#retainFrom] keeps the
+/// segments that such a reader still needs.
+///
 /// **Files.** A name is `commitlog-`, the segment id as ten digits, and an ending:
 ///
 /// | ending     | is                                                                    |

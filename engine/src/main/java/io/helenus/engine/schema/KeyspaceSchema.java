@@ -169,6 +169,13 @@ public final class KeyspaceSchema {
         return result;
     }
 
+    /// With its types and functions, but no other table or view than this one.
+    public KeyspaceSchema withOnlyTable(TableSchema table) {
+        NavigableMap<String, TableSchema> only = new TreeMap<>(SchemaNames.BYTE_ORDER);
+        only.put(table.name(), table);
+        return new KeyspaceSchema(name, replication, durableWrites, only, types, functions);
+    }
+
     KeyspaceSchema withoutTable(String tableName) {
         NavigableMap<String, TableSchema> changed = new TreeMap<>(tables);
         changed.remove(tableName);

@@ -100,6 +100,9 @@ final class LogReplay {
 
     /// Takes one record in. By the replaying thread.
     void visit(ReplayedRecord replayed) {
+        if (ArrivalMarks.isMark(replayed)) {
+            return;
+        }
         if (engine.memory().needsFlush()) {
             drain();
             flush();

@@ -17,6 +17,7 @@ final class LoggedWrites {
     private final WriteRefusals refusals;
     private final FlushScheduler flushes;
     private volatile @Nullable CommitLog log; // null until it is replayed
+    private volatile @Nullable ArrivalMarks marks; // null unless the log is archived
 
     LoggedWrites(WriteRefusals refusals, FlushScheduler flushes) {
         this.refusals = refusals;
@@ -26,6 +27,17 @@ final class LoggedWrites {
     /// All that the log had is in the tables.
     void begin(CommitLog replayed) {
         log = replayed;
+    }
+
+    void markArrivals(ArrivalMarks with) {
+        marks = with;
+    }
+
+    private void markArrival(CommitLog appendTo) {
+        ArrivalMarks wanted = marks;
+        if (wanted != null) {
+            wanted.appendIfDue(appendTo);
+        }
     }
 
     /// Whether every write is applied after it has been forced.
@@ -75,6 +87,7 @@ final class LoggedWrites {
         if (isDurable) {
             CommitLog appendTo = requireLog(memtable);
             try {
+                markArrival(appendTo);
                 long position =
                         appendTo.append(table.idHigh(), table.idLow(), mutation, offset, length);
                 memtable.group().logged(position);
@@ -146,6 +159,7 @@ final class LoggedWrites {
             }
             long position;
             try {
+                markArrival(appendTo);
                 position = appendTo.append(parts);
                 batch.logged(position);
             } catch (CommitLogBusyException e) {

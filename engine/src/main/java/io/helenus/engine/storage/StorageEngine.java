@@ -92,6 +92,7 @@ public final class StorageEngine implements AutoCloseable {
     private volatile Executor replayWorkers = Runnable::run;
     private volatile boolean backingUp;
     private final Snapshots snapshots;
+    private volatile UnloggedChanges unlogged = UnloggedChanges.IGNORED;
     private volatile Consumer<TableStore> filesListener = _ -> {};
 
     public StorageEngine(
@@ -131,10 +132,13 @@ public final class StorageEngine implements AutoCloseable {
                                 dropped.getOrDefault(name.id(), TableRemains.Dropped.NONE),
                                 unknown);
         reportUnknown(name, unknown);
-        return open(
-                name,
-                settings,
-                new ManifestEdit().replayPosition(logPosition()).nextGeneration(next));
+        TableStore created =
+                open(
+                        name,
+                        settings,
+                        new ManifestEdit().replayPosition(logPosition()).nextGeneration(next));
+        unlogged.reset(created);
+        return created;
     }
 
     private TableStore open(TableName name, TableSettings settings, ManifestEdit initial)
@@ -496,7 +500,17 @@ public final class StorageEngine implements AutoCloseable {
         filesListener.accept(table);
     }
 
+    /// For the archive: from now on the commit log has [ArrivalMarks], and the listener learns what bypasses it.
+    public void archiveWith(UnloggedChanges listener) {
+        unlogged = listener;
+        writes.markArrivals(new ArrivalMarks(environment.wallMicros()));
+    }
+
     // ---- For the tables
+
+    public UnloggedChanges unloggedChanges() {
+        return unlogged;
+    }
 
     /// Null before [#start].
     public @Nullable CommitLogStats logStats() {

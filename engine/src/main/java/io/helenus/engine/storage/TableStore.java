@@ -512,6 +512,9 @@ public final class TableStore {
             if (gone.stream().anyMatch(SSTable::isDamaged)) {
                 verification.lapse();
             }
+            if (gone.isEmpty() && !added.isEmpty()) {
+                engine.unloggedChanges().importing(this, added);
+            }
             ManifestEdit edit = new ManifestEdit();
             gone.forEach(sstable -> edit.remove(sstable.generation()));
             added.forEach(sstable -> edit.add(sstable.file()));

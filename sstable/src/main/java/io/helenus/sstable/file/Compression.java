@@ -99,6 +99,11 @@ public final class Compression {
         return bestFactory().safeDecompressor();
     }
 
+    /// Native code if the JVM permits it, as in [#lz4()].
+    public static LZ4Compressor lz4Compressor() {
+        return bestFactory().fastCompressor();
+    }
+
     private static LZ4Factory bestFactory() {
         return LZ4Factory.class.getModule().isNativeAccessEnabled()
                 ? LZ4Factory.fastestInstance()

@@ -423,6 +423,7 @@ public final class TableFlusher {
                     edit.truncationsToFollow(others);
                 }
                 if (publish(goneMemtables, gone, edit)) {
+                    engine.unloggedChanges().reset(table);
                     if (added != null) {
                         table.copies().backUp(added);
                     }
