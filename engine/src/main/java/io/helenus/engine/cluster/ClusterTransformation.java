@@ -26,6 +26,11 @@ public sealed interface ClusterTransformation {
         /// stored unless they have their defaults.
         @Override
         public int requiredFeatureLevel() {
+            if (change instanceof SchemaTransformation.UpdateRestore
+                    || change instanceof SchemaTransformation.CreateTable(var table)
+                            && table.restore() != null) {
+                return FeatureLevel.FOUR;
+            }
             TableOptions options =
                     switch (change) {
                         case SchemaTransformation.CreateTable create -> create.table().options();
@@ -59,7 +64,7 @@ public sealed interface ClusterTransformation {
 
         @Override
         public int requiredFeatureLevel() {
-            return FeatureLevel.THREE;
+            return Math.max(FeatureLevel.THREE, new ChangeSchema(change).requiredFeatureLevel());
         }
     }
 

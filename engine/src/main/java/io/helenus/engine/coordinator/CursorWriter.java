@@ -10,12 +10,10 @@ import io.helenus.engine.replica.protocol.RequestDroppedException;
 import io.helenus.engine.replica.protocol.WritePayload;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.mutation.CursorMutations;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
-import io.helenus.sstable.model.RowCursor.Kind;
-import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -43,9 +41,6 @@ public final class CursorWriter {
     private final TableStore table;
     private final long schemaEpoch;
     private final int mutationBytesMax;
-    private final ByteWriter partition = new ByteWriter();
-    private final ByteWriter deletionStart = new ByteWriter();
-    private @Nullable MutationWriter mutation;
     private ByteWriter batch = WritePayload.begin(false);
     private int batchCount;
 
@@ -63,72 +58,18 @@ public final class CursorWriter {
     /// @param isStopping whether the node is shutting down
     /// @throws IOException if it is, or if a write fails; the rows written so far stay in the table
     public void write(RowCursor rows, BooleanSupplier isStopping) throws IOException {
-        for (Kind kind = rows.next(); kind != Kind.END; kind = rows.next()) {
-            if (isStopping.getAsBoolean()) {
-                throw new IOException("the node is shutting down");
-            }
-            byte[] key = rows.keyArray();
-            int offset = rows.keyOffset();
-            int prefix = RowKeys.partitionLength(key, offset);
-            MutationWriter to = mutationFor(key, offset, prefix);
-            int position = offset + prefix;
-            int length = rows.keyLength() - prefix;
-            if (kind != Kind.BOUNDARY) {
-                to.entry(
-                        key,
-                        position,
-                        length,
-                        rows.valueArray(),
-                        rows.valueOffset(),
-                        rows.valueLength());
-                continue;
-            }
-            if (rows.beforeTimestamp() != RowCursor.NO_DELETION) {
-                to.rangeDeletion(
-                        deletionStart.array(),
-                        0,
-                        deletionStart.length(),
-                        key,
-                        position,
-                        length,
-                        rows.beforeTimestamp(),
-                        rows.beforeDeletionTime());
-            }
-            deletionStart.clear().writeBytes(key, position, length);
-        }
-        endMutation();
+        new CursorMutations(
+                        schemaEpoch, mutationBytesMax / 2, mutation -> add(mutation, isStopping))
+                .encode(rows);
         writeBatch();
         flush();
     }
 
-    private MutationWriter mutationFor(byte[] key, int offset, int prefix) throws IOException {
-        MutationWriter open = mutation;
-        if (open != null
-                && open.length() < mutationBytesMax / 2
-                && RowKeys.samePartition(partition.array(), 0, key, offset)) {
-            return open;
+    private void add(ByteWriter mutation, BooleanSupplier isStopping) throws IOException {
+        if (isStopping.getAsBoolean()) {
+            throw new IOException("the node is shutting down");
         }
-        endMutation();
-        partition.clear().writeBytes(key, offset, prefix);
-        open =
-                new MutationWriter(new ByteWriter(128))
-                        .begin(
-                                schemaEpoch,
-                                RowKeys.token(key, offset),
-                                key,
-                                offset + RowKeys.PARTITION_KEY_OFFSET,
-                                RowKeys.partitionKeyLength(key, offset));
-        mutation = open;
-        return open;
-    }
-
-    private void endMutation() throws IOException {
-        MutationWriter open = mutation;
-        mutation = null;
-        if (open == null || open.isEmpty()) {
-            return;
-        }
-        for (ByteWriter part : MutationSplitter.of(open.finish(), writes.recordBytesMax() / 4)) {
+        for (ByteWriter part : MutationSplitter.of(mutation, writes.recordBytesMax() / 4)) {
             if (batchCount == BATCH_PARTITIONS
                     || batch.length() + part.length() > mutationBytesMax) {
                 writeBatch();

@@ -56,13 +56,8 @@ public final class SchemaGuardrails {
                     check.require(Feature.DROP_TRUNCATE_TABLE);
                 }
             }
-            case SchemaTransformation.CreateIndex create -> {
-                check.require(Feature.SECONDARY_INDEXES);
-                check.threshold(
-                        Threshold.SECONDARY_INDEXES_PER_TABLE,
-                        create.index().name() + " on table " + create.table(),
-                        table(keyspace, create.table()).indexes().size());
-            }
+            case SchemaTransformation.CreateIndex create ->
+                    indexes(table(keyspace, create.table()), create.index().name());
             case SchemaTransformation.CreateType create -> fields(create.type());
             case SchemaTransformation.AddField add ->
                     fields(Objects.requireNonNull(keyspace(keyspace).type(add.type())));
@@ -98,10 +93,21 @@ public final class SchemaGuardrails {
             return;
         }
         columns(table);
+        if (!table.indexes().isEmpty()) { // only a restored table is created with indexes
+            indexes(table, table.indexes().lastKey());
+        }
         check.threshold(
                 Threshold.TABLES,
                 table.name(),
                 userKeyspaces().mapToLong(keyspace -> keyspace.tables().size()).sum());
+    }
+
+    private void indexes(TableSchema table, String added) {
+        check.require(Feature.SECONDARY_INDEXES);
+        check.threshold(
+                Threshold.SECONDARY_INDEXES_PER_TABLE,
+                added + " on table " + table.name(),
+                table.indexes().size());
     }
 
     private void columns(TableSchema table) {

@@ -41,7 +41,7 @@ public record MaskSchema(String keyspace, String function, List<Argument> argume
     }
 
     /// Whether it is this function that a column of the type is masked with.
-    boolean uses(FunctionSchema other, CqlType column) {
+    public boolean uses(FunctionSchema other, CqlType column) {
         List<CqlType> types = other.argumentTypes();
         if (!keyspace.equals(other.keyspace())
                 || !function.equals(other.name())

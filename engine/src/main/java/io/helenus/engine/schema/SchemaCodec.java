@@ -21,6 +21,7 @@ import io.helenus.engine.schema.SchemaTransformation.DropTable;
 import io.helenus.engine.schema.SchemaTransformation.DropType;
 import io.helenus.engine.schema.SchemaTransformation.RenameColumns;
 import io.helenus.engine.schema.SchemaTransformation.RenameFields;
+import io.helenus.engine.schema.SchemaTransformation.UpdateRestore;
 import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -54,6 +55,7 @@ import java.util.UUID;
 /// | 18             | create aggregate, in format 2: u8 replaces · aggregate                   |
 /// | 19             | drop aggregate, in format 2: aggregate                                   |
 /// | 20             | alter mask, in format 2: string table · string column · mask             |
+/// | 21             | update restore, in format 2: string table · restore                      |
 /// | params         | map replication · u8 durable writes                                      |
 /// | user type      | string name · list of (string field · string type)                       |
 /// | table          | string name · u128 id · i32 next column id · options · list of column ·  |
@@ -83,6 +85,9 @@ import java.util.UUID;
 /// | 4 masks        | list of (u16 column id · mask); the table id is 0 if columns are added   |
 /// | 5 returned     | nothing: a column has the number again that it had before it was         |
 /// |                | dropped; the table id is 0 if columns are added                          |
+/// | 6 restore      | string source keyspace · string source table · u128 its id · i64 moment  |
+/// |                | and i64 start, in milliseconds · u128 coordinator · u8 status · i32 parts |
+/// |                | · u128 their fingerprint · i64 their bytes · i64 all bytes · string message |
 /// | mask           | u8 is there · string keyspace · string function ·                        |
 /// |                | list of (string type · u8 is not null · i32 length · so many bytes)      |
 ///
@@ -108,6 +113,7 @@ public final class SchemaCodec {
                         || transformation instanceof CreateIndex
                         || transformation instanceof DropIndex
                         || transformation instanceof AlterMask
+                        || transformation instanceof UpdateRestore
                         || transformation instanceof AddColumns add
                                 && (add.hasReturning() || MaskCodec.isAny(add.columns()))
                         || transformation instanceof FunctionTransformation;
@@ -132,6 +138,7 @@ public final class SchemaCodec {
                     out.string(table).options(options);
             case AlterMask(_, String table, String column, var mask) ->
                     MaskCodec.write(mask, out.string(table).string(column));
+            case UpdateRestore(_, String table, var restore) -> restore.write(out.string(table));
             case DropTable(_, String table) -> out.string(table);
             case CreateType(UserType type) -> out.userType(type);
             case AddField(_, String type, String field, var fieldType) ->
@@ -184,6 +191,7 @@ public final class SchemaCodec {
             case CreateAggregate _ -> 18;
             case DropAggregate _ -> 19;
             case AlterMask _ -> 20;
+            case UpdateRestore _ -> 21;
         };
     }
 
@@ -234,6 +242,7 @@ public final class SchemaCodec {
                     case 19 -> new DropAggregate(FunctionCodec.aggregate(keyspace, in));
                     case 20 ->
                             new AlterMask(keyspace, in.string(), in.string(), MaskCodec.mask(in));
+                    case 21 -> new UpdateRestore(keyspace, in.string(), TableRestore.read(in));
                     default ->
                             throw new InvalidSchemaBytesException(
                                     "transformation of unknown kind " + kind);

@@ -24,6 +24,7 @@ public sealed interface SchemaTransformation
                 SchemaTransformation.RenameColumns,
                 SchemaTransformation.AlterOptions,
                 SchemaTransformation.AlterMask,
+                SchemaTransformation.UpdateRestore,
                 SchemaTransformation.DropTable,
                 SchemaTransformation.CreateIndex,
                 SchemaTransformation.DropIndex,
@@ -229,6 +230,22 @@ public sealed interface SchemaTransformation
         /// Views need not have the column.
         private TableSchema masked(TableSchema old) {
             return old.column(column) == null ? old : old.toBuilder().masked(column, mask).build();
+        }
+    }
+
+    /// Records the progress or the end of the `RESTORE TABLE` that created a table.
+    record UpdateRestore(String keyspace, String table, TableRestore restore)
+            implements SchemaTransformation {
+        @Override
+        public SchemaChange change() {
+            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
+        }
+
+        @Override
+        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
+            TableSchema old = existingTable(before, table, this);
+            require(old.isIncomplete(), this, "the table is not being restored");
+            return existing(before, this).withTable(old.toBuilder().restore(restore).build());
         }
     }
 

@@ -17,7 +17,8 @@ final class TableAdditions {
     private static final int VIEW = 3;
     private static final int MASKS = 4;
     private static final int RETURNED = 5;
-    private static final int NEWEST = RETURNED;
+    private static final int RESTORE = 6;
+    private static final int NEWEST = RESTORE;
 
     /// Of what belongs to no table.
     private static final UUID NO_TABLE = new UUID(0, 0);
@@ -42,6 +43,8 @@ final class TableAdditions {
     /// By table, or [#NO_TABLE] if they are of columns that are added to one. Read with the keyspace, too.
     private final Map<UUID, SchemaInput> masks = new HashMap<>();
 
+    private final Map<UUID, TableRestore> restores = new HashMap<>();
+
     private boolean hasReturning;
 
     private TableAdditions() {}
@@ -49,6 +52,7 @@ final class TableAdditions {
     private static boolean isAny(TableSchema table) {
         return table.nextIndexId() > 0
                 || table.isView()
+                || table.restore() != null
                 || table.droppedCells().hidesFromReads()
                 || MaskCodec.isAny(table.columns());
     }
@@ -92,6 +96,12 @@ final class TableAdditions {
             }
             if (table.droppedCells().hidesFromReads()) {
                 additions.add(new Addition(table.id(), RETURNED, ByteBuffer.allocate(0)));
+            }
+            TableRestore restore = table.restore();
+            if (restore != null) {
+                SchemaOutput bytes = new SchemaOutput(new ByteWriter());
+                restore.write(bytes);
+                additions.add(new Addition(table.id(), RESTORE, ByteBuffer.wrap(bytes.toBytes())));
             }
         }
         keyspaces.stream()
@@ -154,6 +164,7 @@ final class TableAdditions {
                             addition.table(),
                             new Indexes(in.i32(), in.list(TableAdditions::index)));
             case VIEW -> views.put(addition.table(), ViewCodec.view(in));
+            case RESTORE -> restores.put(addition.table(), TableRestore.read(in));
             case RETURNED -> hasReturning = true; // the numbers of the columns say the rest
             default -> throw new InvalidSchemaBytesException("addition with tag " + addition.tag());
         }
@@ -206,6 +217,7 @@ final class TableAdditions {
         List<ColumnSchema> columns = masked(table.id(), table.columns(), keyspace);
         Indexes added = indexes.remove(table.id());
         ViewSchema view = views.remove(table.id());
+        TableRestore restore = restores.remove(table.id());
         TableSchema.Builder builder = table.toBuilder();
         return SchemaInput.checked(
                 "table " + table,
@@ -218,6 +230,9 @@ final class TableAdditions {
                     if (view != null) {
                         builder.view(view);
                     }
+                    if (restore != null) {
+                        builder.restore(restore);
+                    }
                     return builder.build();
                 });
     }
@@ -225,6 +240,7 @@ final class TableAdditions {
     private boolean isOf(TableSchema table) {
         return indexes.containsKey(table.id())
                 || views.containsKey(table.id())
+                || restores.containsKey(table.id())
                 || masks.containsKey(table.id());
     }
 
@@ -236,7 +252,7 @@ final class TableAdditions {
             complete = keyspace.withFunctions(FunctionCodec.catalog(keyspace.name(), in));
             in.requireEnd();
         }
-        return indexes.isEmpty() && views.isEmpty() && masks.isEmpty()
+        return !hasTableAdditions()
                 ? complete
                 : complete.withTables(
                         keyspace.tables().values().stream()
@@ -245,15 +261,20 @@ final class TableAdditions {
                                 .toList());
     }
 
+    private boolean hasTableAdditions() {
+        return !(indexes.isEmpty() && views.isEmpty() && masks.isEmpty() && restores.isEmpty());
+    }
+
     void requireAllApplied() {
-        if (!indexes.isEmpty() || !views.isEmpty() || !functions.isEmpty() || !masks.isEmpty()) {
+        if (hasTableAdditions() || !functions.isEmpty()) {
             throw new InvalidSchemaBytesException(
-                    "additions to what is not there: %s %s %s %s"
+                    "additions to what is not there: %s %s %s %s %s"
                             .formatted(
                                     indexes.keySet(),
                                     views.keySet(),
                                     functions.keySet(),
-                                    masks.keySet()));
+                                    masks.keySet(),
+                                    restores.keySet()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.schema;
 
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
@@ -48,6 +49,7 @@ public final class TableSchema {
     private final NavigableMap<String, IndexSchema> indexes;
     private final int nextIndexId;
     private final @Nullable ViewSchema view;
+    private final @Nullable TableRestore restore;
 
     private final List<ColumnSchema> partitionKey;
     private final List<ColumnSchema> clustering;
@@ -72,6 +74,7 @@ public final class TableSchema {
         this.indexes = Collections.unmodifiableNavigableMap(new TreeMap<>(builder.indexes));
         this.nextIndexId = builder.nextIndexId;
         this.view = builder.view;
+        this.restore = builder.restore;
 
         Collection<ColumnSchema> all = builder.columns.values();
         this.partitionKey = ofKind(all, ColumnKind.PARTITION_KEY);
@@ -194,7 +197,20 @@ public final class TableSchema {
         builder.indexes.putAll(indexes);
         builder.nextIndexId = nextIndexId;
         builder.view = view;
+        builder.restore = restore;
         return builder;
+    }
+
+    /// A builder of another table that can read this table's stored rows: it has the same column ids, dropped columns
+    /// and options, but no indexes.
+    ///
+    /// @param userTypes gives the counterpart of each user type in the new keyspace
+    public Builder copyAs(
+            String newKeyspace, String newName, UUID newId, UnaryOperator<UserType> userTypes) {
+        Builder builder = new Builder(newKeyspace, newName, newId).options(options);
+        builder.dropped.putAll(dropped);
+        columns.forEach(column -> builder.column(column.withUserTypesReplaced(userTypes)));
+        return builder.nextColumnId(nextColumnId);
     }
 
     public UUID id() {
@@ -311,6 +327,31 @@ public final class TableSchema {
         return view != null;
     }
 
+    /// The state of the `RESTORE TABLE` that created it; null for any other table.
+    public @Nullable TableRestore restore() {
+        return restore;
+    }
+
+    /// Whether its restore is running or has failed, so that it has only some of its rows.
+    public boolean isIncomplete() {
+        return restore != null && restore.status() != TableRestore.Status.COMPLETED;
+    }
+
+    /// @throws CqlException if it [#isIncomplete]
+    public void requireComplete() {
+        if (restore != null && restore.status() == TableRestore.Status.RUNNING) {
+            throw CqlException.invalid(
+                    "Table %s is still being restored; system_views.restores shows the progress"
+                            .formatted(this));
+        }
+        if (isIncomplete()) {
+            throw CqlException.invalid(
+                    ("Table %s is incomplete because its restore failed; system_views.restores"
+                                    + " shows the cause. Drop the table and restore it again")
+                            .formatted(this));
+        }
+    }
+
     public boolean hasClustering() {
         return !clustering.isEmpty();
     }
@@ -376,6 +417,7 @@ public final class TableSchema {
                 && nextIndexId == that.nextIndexId
                 && indexes.equals(that.indexes)
                 && Objects.equals(view, that.view)
+                && Objects.equals(restore, that.restore)
                 && columns.equals(that.columns)
                 && dropped.equals(that.dropped);
     }
@@ -404,6 +446,7 @@ public final class TableSchema {
         private final Map<String, IndexSchema> indexes = new TreeMap<>();
         private int nextIndexId;
         private @Nullable ViewSchema view;
+        private @Nullable TableRestore restore;
 
         private Builder(String keyspace, String name, UUID id) {
             this.keyspace = keyspace;
@@ -432,6 +475,11 @@ public final class TableSchema {
         /// Makes it a materialized view, whose columns come with the ids that they have in the base table.
         public Builder view(ViewSchema definition) {
             this.view = definition;
+            return this;
+        }
+
+        public Builder restore(TableRestore state) {
+            this.restore = state;
             return this;
         }
 

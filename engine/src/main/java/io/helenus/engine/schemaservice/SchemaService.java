@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -182,7 +183,13 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             @Nullable String currentKeyspace,
             @Nullable GuardrailCheck guardrails,
             Author author) {
-        Definition definition = new Definition(statement, currentKeyspace, guardrails, author);
+        Definition definition =
+                new Definition(
+                        (schema, context) ->
+                                new DdlAnalyzer(schema, context, currentKeyspace)
+                                        .analyze(statement),
+                        guardrails,
+                        author);
         if (statement instanceof SchemaStatement.CreateFunction
                 || statement instanceof SchemaStatement.CreateView) {
             // Functions are compiled here, where that may take its time: the result is known when
@@ -194,6 +201,20 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                 // Told when it is planned for all nodes, if it is still so then.
             }
         }
+        return propose(definition);
+    }
+
+    /// Commits a change that no single DDL statement describes.
+    ///
+    /// @param planner called for each schema that the change is tried on
+    public CompletionStage<Applied> apply(
+            BiFunction<Schema, DdlContext, DdlPlan> planner,
+            @Nullable GuardrailCheck guardrails,
+            Author author) {
+        return propose(new Definition(planner, guardrails, author));
+    }
+
+    private CompletionStage<Applied> propose(Definition definition) {
         return proposer.propose(definition)
                 .whenComplete((_, failure) -> logUnavailable(failure))
                 .thenCompose(result -> finish(result, definition.plan()));
@@ -207,21 +228,18 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
 
     /// A DDL statement, planned anew for each state that it is tried on.
     private final class Definition implements ClusterPlanner {
-        private final SchemaStatement statement;
-        private final @Nullable String currentKeyspace;
+        private final BiFunction<Schema, DdlContext, DdlPlan> planner;
         private final @Nullable GuardrailCheck guardrails;
         private final Author author;
         private volatile @Nullable DdlPlan plan; // the last one, which is the one that counts
 
         Definition(
-                SchemaStatement statement,
-                @Nullable String currentKeyspace,
+                BiFunction<Schema, DdlContext, DdlPlan> planner,
                 @Nullable GuardrailCheck guardrails,
                 Author author) {
             this.author = author;
             this.guardrails = guardrails;
-            this.statement = statement;
-            this.currentKeyspace = currentKeyspace;
+            this.planner = planner;
         }
 
         @Override
@@ -245,7 +263,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
                             views);
             Schema schema = state.schema();
             author.authorization().accept(schema);
-            DdlPlan made = new DdlAnalyzer(schema, context, currentKeyspace).analyze(statement);
+            DdlPlan made = planner.apply(schema, context);
             SchemaTransformation transformation = made.transformation();
             if (transformation != null) {
                 tables.requireUsable(schema, schema.apply(transformation));
@@ -268,7 +286,8 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             List<RoleChange> grants = new ArrayList<>();
             if (role != null
                     && state.roles().role(role) != null
-                    && !(statement instanceof SchemaStatement.CreateView)) {
+                    && !(transformation instanceof SchemaTransformation.CreateTable(var table)
+                            && table.isView())) {
                 for (Resource created : Resource.createdBy(transformation.change())) {
                     grants.add(RoleChange.Grant.all(role, created));
                 }

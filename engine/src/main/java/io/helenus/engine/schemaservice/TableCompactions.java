@@ -37,7 +37,8 @@ public final class TableCompactions {
                 strategy(params, allowUnsafeExpiration),
                 params.isEnabled(),
                 tombstones(params),
-                table.options().gcGraceSeconds(),
+                // A restore writes old tombstones before the rows that they delete.
+                table.isIncomplete() ? Integer.MAX_VALUE : table.options().gcGraceSeconds(),
                 false, // the option selects tombstone_gc mode repair: see
                 // TableOptions.purgesAfterRepair
                 overlapping == null

@@ -41,6 +41,15 @@ public final class CounterShards {
         return cell.shardsOffset + shard * BYTES;
     }
 
+    /// Gives a shard the id after its node's, which no node has, so that no node adds to it again. The shards of a cell
+    /// stay in order if all are retired.
+    public static void retire(byte[] array, int shard) {
+        int at = shard + CLOCK_AT - 1;
+        while (++array[at] == 0 && at > shard) {
+            at--;
+        }
+    }
+
     public static long clock(byte[] array, int shard) {
         return ByteWriter.getLong(array, shard + CLOCK_AT);
     }

@@ -117,7 +117,7 @@ public final class ReplayWriter {
                 calls.localWrites().admit(group.payload(), WriteOrigin.HINT, ending);
             } else {
                 group.round(calls, ConsistencyLevel.ANY, WriteType.UNLOGGED_BATCH, age, ending)
-                        .replay();
+                        .begin(WriteOrigin.HINT);
             }
         }
     }

@@ -80,6 +80,10 @@ public final class WriteGroup {
         return keyspace.areHereOnly();
     }
 
+    ReplicaSet replicas() {
+        return replicas;
+    }
+
     byte[] payload() {
         return payload.toArray();
     }

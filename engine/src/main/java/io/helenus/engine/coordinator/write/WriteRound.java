@@ -118,9 +118,9 @@ public final class WriteRound implements ResponseHandler {
                 || type == WriteType.BATCH;
     }
 
-    /// Begins it as the replay of a hint or a batchlog entry.
-    void replay() {
-        origin = WriteOrigin.HINT;
+    /// Begins it as a write that no client has sent.
+    void begin(WriteOrigin from) {
+        origin = from;
         begin();
     }
 

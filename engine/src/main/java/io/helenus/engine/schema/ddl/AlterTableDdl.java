@@ -70,6 +70,7 @@ final class AlterTableDdl {
             throw CqlException.invalid(
                     "Cannot use ALTER TABLE on a materialized view; use ALTER MATERIALIZED VIEW instead");
         }
+        table.requireComplete();
         boolean isOfColumns =
                 alter.change() instanceof AddColumns
                         || alter.change() instanceof DropColumns

@@ -68,6 +68,7 @@ final class IndexDdl {
         if (table.isView()) {
             throw CqlException.invalid("Secondary indexes on materialized views aren't supported");
         }
+        table.requireComplete();
         Identifier said = create.name();
         if (said != null && tableOf(keyspace, said.text()) != null) {
             if (create.ifNotExists()) {

@@ -73,6 +73,7 @@ final class ViewDdl {
             }
             throw CreateTableDdl.alreadyExists(keyspaceName, name);
         }
+        base.requireComplete();
         requireFit(base, name);
         ViewColumns columns = new ViewColumns(base, name, create.selection());
         columns.takeKey(create.primaryKey(), order);
