@@ -21,15 +21,19 @@ import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Serves read requests from this node's storage. Any thread.
 public final class ReplicaReader {
@@ -60,6 +64,9 @@ public final class ReplicaReader {
 
     /// Less than the lowest limit that messages can have.
     private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+    /// Omitted values are still read from storage, so they must end a response before its request times out.
+    private static final int OMITTED_BYTES_MAX = 64 << 20;
 
     private final StorageEngine storage;
     private final Executor readers;
@@ -120,10 +127,15 @@ public final class ReplicaReader {
         Desk desk = known == null ? new Desk(storage) : known;
         Set<Long> generations = question.profiled() ? new HashSet<>() : null;
         desk.context.collectGenerations(generations);
+        BitSet unneeded = question.unneeded();
+        Projection projection = unneeded == null ? null : new Projection(unneeded);
+        BooleanSupplier hasReadEnough =
+                () -> projection != null && projection.omittedBytes() > OMITTED_BYTES_MAX;
         try (ReadView view = table.read(desk.context)) {
+            view.project(projection);
             for (KeyRange range : question.ranges()) {
                 int left = question.bytesMax() - out.length();
-                if (left <= 0 && out.length() > 0) {
+                if ((left <= 0 || hasReadEnough.getAsBoolean()) && out.length() > 0) {
                     break; // who asked goes on here
                 }
                 IndexSearch search = range.search;
@@ -131,10 +143,15 @@ public final class ReplicaReader {
                     desk.writer.skip(range.start, out); // others find less
                     continue;
                 }
-                try (RowCursor cursor = open(view, range, question.grace(), mayWait)) {
+                try (RowCursor cursor = open(view, range, question.grace(), projection, mayWait)) {
                     int rows =
                             desk.writer.write(
-                                    cursor, range.reversed, question.rowsMax(), left, out);
+                                    cursor,
+                                    range.reversed,
+                                    question.rowsMax(),
+                                    left,
+                                    hasReadEnough,
+                                    out);
                     if (rows == ReadResponseWriter.CUT_SHORT && search == null) {
                         break;
                     }
@@ -154,11 +171,18 @@ public final class ReplicaReader {
         if (generations != null) {
             SSTableTrailer.append(generations, out);
         }
+        if (projection != null) {
+            out.writeByte(projection.omittedBytes() > 0 ? 1 : 0);
+        }
         return true;
     }
 
     private static RowCursor open(
-            ReadView view, KeyRange range, GracePeriod grace, boolean mayWait) {
+            ReadView view,
+            KeyRange range,
+            GracePeriod grace,
+            @Nullable Projection projection,
+            boolean mayWait) {
         IndexSearch search = range.search;
         if (search != null) {
             return places(view, range, search, mayWait);
@@ -176,6 +200,12 @@ public final class ReplicaReader {
                         mode(range, mayWait));
         if (range.rowBytes > 0) {
             all = restOfRow(all, range);
+        }
+        if (projection != null) {
+            all =
+                    range.reversed
+                            ? projection.omitValues(all)
+                            : projection.omitValuesAndElements(all, grace.nowSeconds());
         }
         if (grace.isEndless()) {
             return all;

@@ -28,6 +28,7 @@ import io.helenus.sstable.file.SSTablePoint;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
@@ -67,6 +68,8 @@ public final class ReadView implements AutoCloseable {
     /// Null unless the table has discarded a file whose rows have not been restored.
     private @Nullable MissingRanges missing;
 
+    private @Nullable Projection projection;
+
     // One for each source; every walk uses them again, however many a read makes.
     private final List<MemtableCursor> memtableCursors = new ArrayList<>();
     private final List<MemtableCursor> holders = new ArrayList<>();
@@ -84,6 +87,7 @@ public final class ReadView implements AutoCloseable {
 
     ReadView open(TableStore of) {
         table = of;
+        projection = null;
         // Ranges become missing before their file leaves, and present after its replacements come.
         MissingRanges before = of.missingRanges();
         view = pins.pin(slot, of);
@@ -92,6 +96,14 @@ public final class ReadView implements AutoCloseable {
         DroppedCells dropped = of.settings().dropped();
         hidden = dropped == null || !dropped.hidesFromReads() ? null : dropped;
         return this;
+    }
+
+    /// Lets the cursors of this view omit unneeded values before they merge a row from several sources, which would copy
+    /// those values.
+    ///
+    /// @param applied null to omit nothing
+    public void project(@Nullable Projection applied) {
+        projection = applied;
     }
 
     private View view() {
@@ -196,6 +208,11 @@ public final class ReadView implements AutoCloseable {
         }
         if (mode == ReadMode.SCAN) {
             readAhead();
+        }
+        if (projection != null && count > 1) {
+            for (int i = 0; i < count; i++) {
+                sources[i] = projection.omitValues(sources[i]);
+            }
         }
         MergeCursor walk = merge == null ? context.takeMergeCursor() : merge;
         merge = walk;

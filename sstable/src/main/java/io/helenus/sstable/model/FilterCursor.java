@@ -55,7 +55,7 @@ abstract class FilterCursor implements RowCursor {
     }
 
     @Override
-    public final void skipTo(byte[] key, int offset, int length) {
+    public void skipTo(byte[] key, int offset, int length) {
         throw new UnsupportedOperationException("a filter is read from its start to its end");
     }
 

@@ -7,7 +7,9 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The complete description of a read, built before the read starts. It selects one of:
@@ -34,6 +36,7 @@ public final class ReadCommand {
     private final ByteWriter endKey = new ByteWriter(256);
     private @Nullable ReplicatedTable table;
     private int @Nullable [] columns;
+    private @Nullable BitSet unneeded;
     private Kind kind = Kind.ROW;
     private boolean reversed;
     private @Nullable List<byte[]> partitionKeys; // null if `key` is the prefix of the only one
@@ -54,6 +57,7 @@ public final class ReadCommand {
         kind = what;
         table = ofTable;
         columns = wantedColumns;
+        unneeded = null;
         reversed = false;
         partitionKeys = null;
         prefixOf = 0;
@@ -69,6 +73,17 @@ public final class ReadCommand {
     /// Says how many rows will do, most likely: another node sends no more at a time.
     public void expectRows(int count) {
         rowsMax = Math.clamp(count, 1, ROWS_MAX);
+    }
+
+    /// Lets replicas omit the content of columns that the reader does not use.
+    ///
+    /// @param columnIds null for none; must not be modified
+    public void omit(@Nullable BitSet columnIds) {
+        unneeded = columnIds;
+    }
+
+    @Nullable BitSet unneeded() {
+        return unneeded;
     }
 
     /// Rows are of no interest that one of these does not mean: they may be left out.
@@ -232,6 +247,7 @@ public final class ReadCommand {
     public ReadCommand copy() {
         ReadCommand copy = new ReadCommand();
         copy.start(kind, table(), columns);
+        copy.unneeded = unneeded;
         copy.reversed = reversed;
         copy.partitionKeys = partitionKeys;
         copy.prefixOf = prefixOf;
@@ -249,6 +265,7 @@ public final class ReadCommand {
     public boolean readsTheSameAs(ReadCommand other) {
         if (kind != other.kind
                 || !table().isAskedAs(other.table())
+                || !Objects.equals(unneeded, other.unneeded)
                 || partitions() != other.partitions()) {
             return false;
         }

@@ -74,6 +74,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
     private final List<ReplicaNode> answered = new ArrayList<>();
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
     private int open;
+    private boolean hasOmissions;
     private @Nullable ReadProfile profile;
     private SpeculativeRetryTimer.@Nullable Watch watch; // of the thread that begins it
 
@@ -251,6 +252,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
                 && node.isMuchFasterThan(first, nowNanos);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the encoded request is reused unless it was adapted
     private void ask(int index, long nowNanos) {
         ReplicaNode node = replicas.get(index);
         synchronized (this) {
@@ -261,16 +263,20 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
         if (profile != null) {
             profile.onRequest(node);
         }
-        boolean hasTrailer = profile != null && calls.canProfile(node);
-        Asked handler = new Asked(index, nowNanos, hasTrailer);
-        ReadRequest request = hasTrailer ? question.asProfiled() : question;
+        ReadRequest request = question;
+        if (profile != null && calls.canProfile(node)) {
+            request = request.asProfiled();
+        }
+        if (request.unneeded() != null && !calls.canProject(node)) {
+            request = request.omitting(null);
+        }
+        Asked handler = new Asked(index, nowNanos, request);
         long left = timeoutNanos - (nowNanos - begunNanos);
         if (node.isSelf()) {
             calls.readHere(request, begunNanos + timeoutNanos, handler);
-        } else if (hasTrailer) {
-            calls.readProfiled(node, request.encode(), left, handler);
         } else {
-            calls.read(node, payload, left, handler);
+            ByteBuffer encoded = request == question ? payload : request.encode();
+            calls.read(node, request, encoded, left, handler);
         }
     }
 
@@ -279,10 +285,10 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
         private final int index;
         private final ReplicaNode node;
         private final long atNanos;
-        private final boolean hasTrailer;
+        private final ReadRequest request;
 
-        Asked(int index, long atNanos, boolean hasTrailer) {
-            this.hasTrailer = hasTrailer;
+        Asked(int index, long atNanos, ReadRequest request) {
+            this.request = request;
             this.index = index;
             node = replicas.get(index);
             this.atNanos = atNanos;
@@ -294,6 +300,19 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
         }
 
         private void receive(byte[] array, int length) {
+            if (request.unneeded() == null) {
+                receiveRows(array, length);
+            } else if (length == 0) {
+                fail(index, new ReplicaFormatException("Response to a projected read is empty"));
+            } else {
+                synchronized (ReadRound.this) {
+                    hasOmissions |= array[length - 1] != 0;
+                }
+                receiveRows(array, length - 1);
+            }
+        }
+
+        private void receiveRows(byte[] array, int length) {
             if (profile == null) {
                 take(index, array, 0, length);
                 return;
@@ -301,7 +320,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
             ReadResponse rows;
             SSTableTrailer trailer;
             try {
-                trailer = hasTrailer ? SSTableTrailer.read(array, length) : null;
+                trailer = request.profiled() ? SSTableTrailer.read(array, length) : null;
                 int rowBytes = trailer == null ? length : trailer.responseBytes();
                 rows = new ReadResponse(array, 0, rowBytes, question.ranges().size());
             } catch (ReplicaFormatException e) {
@@ -382,6 +401,11 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
             open--;
         }
         waiting.wake();
+    }
+
+    /// Whether a response lacks content of unneeded columns. After [#result].
+    synchronized boolean hasOmissions() {
+        return hasOmissions;
     }
 
     synchronized boolean isOver() {

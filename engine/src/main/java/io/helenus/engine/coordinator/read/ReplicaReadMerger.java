@@ -5,6 +5,7 @@ import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.request.ResponseWaiter;
 import io.helenus.engine.index.IndexSearch;
 import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.placement.ReplicaSet;
 import io.helenus.engine.placement.SpeculativeRetryDelay;
 import io.helenus.engine.replica.protocol.GracePeriod;
@@ -18,6 +19,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,6 +62,7 @@ public final class ReplicaReadMerger implements RowAccess {
     private @Nullable ReplicaIndexScan narrowed;
     private @Nullable Questions early;
     private @Nullable ReadProfile profile;
+    private @Nullable BitSet unneeded; // null once projected responses have differed
 
     /// @param waiting who reads
     public ReplicaReadMerger(
@@ -77,6 +80,7 @@ public final class ReplicaReadMerger implements RowAccess {
                 command.kind() == ReadCommand.Kind.SCAN
                         ? SpeculativeRetryDelay.NEVER
                         : command.table().retryNanos(calls.timeouts().read().toNanos());
+        unneeded = command.unneeded();
         rowsMax = command.rowsMax();
         scanned = new RangeReadAhead(rowsMax);
         switch (command.kind()) {
@@ -257,7 +261,17 @@ public final class ReplicaReadMerger implements RowAccess {
         int bytes = Math.min(bytesMax, calls.repairBytesMax());
         ReadRequest question =
                 new ReadRequest(command.table().id(), rowsMax, bytes, omitted, asked);
-        return round(replicas, question);
+        return round(replicas, mayProject(replicas) ? question.omitting(unneeded) : question);
+    }
+
+    /// The whole response of an older replica would differ from the projected ones, and cost a second round.
+    private boolean mayProject(ReplicaSet replicas) {
+        boolean may = unneeded != null;
+        for (int i = 0; may && i < replicas.size(); i++) {
+            ReplicaNode node = replicas.get(i);
+            may = !node.isUp() || calls.canProject(node);
+        }
+        return may;
     }
 
     private ReadRound round(ReplicaSet replicas, ReadRequest request) {
@@ -286,7 +300,9 @@ public final class ReplicaReadMerger implements RowAccess {
         ReadRound.Result result = round.result();
         boolean mayLackTombstones =
                 command.table().purgesAfterRepair() && !result.question().grace().isEndless();
-        if (result.answers().size() == 1 || !mayLackTombstones && !command.table().repairsReads()) {
+        boolean hasOmissions = round.hasOmissions();
+        boolean compares = hasOmissions || mayLackTombstones || command.table().repairsReads();
+        if (result.answers().size() == 1 || !compares) {
             return result;
         }
         List<ReplicaDiff.Missing> missing = new ReplicaDiff().compare(result);
@@ -294,10 +310,13 @@ public final class ReplicaReadMerger implements RowAccess {
             return result;
         }
         requireTime();
-        if (mayLackTombstones) {
+        if (hasOmissions || mayLackTombstones) {
+            // Read repair needs the omitted values, and an omitted element may keep a row alive.
             // The row that one replica seems to miss may be deleted there by an omitted tombstone.
-            ReadRound again =
-                    round(round.replicas(), result.question().ranges(), GracePeriod.ENDLESS);
+            unneeded = null;
+            GracePeriod tombstones =
+                    mayLackTombstones ? GracePeriod.ENDLESS : result.question().grace();
+            ReadRound again = round(round.replicas(), result.question().ranges(), tombstones);
             again.begin();
             return await(again);
         }

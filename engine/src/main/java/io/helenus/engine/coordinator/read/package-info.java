@@ -39,6 +39,15 @@
 /// the table's `speculative_retry`, the coordinator sends the request to one more replica and uses the first responses
 /// to arrive.
 ///
+/// # Projection
+///
+/// A `SELECT` names the columns that it neither returns nor filters on, if all live replicas have internode version 5.
+/// Replicas replace the large values of those columns by empty ones, and send only enough elements of their collections
+/// to show how long the row exists ([io.helenus.sstable.model.Projection]). A response says whether it has omitted
+/// anything. Such responses are used only if they agree, because then every replica has the cells that keep a row alive.
+/// If they differ, the coordinator requests whole rows for the rest of the page, so read repair never writes an omitted
+/// value. The reads of LWT conditions and of anti-entropy repair are not projected.
+///
 /// # Read repair
 ///
 /// Read repair is part of every read that gets responses from more than one replica, unless the table sets `read_repair

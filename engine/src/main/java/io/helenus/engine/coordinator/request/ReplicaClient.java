@@ -196,10 +196,23 @@ public final class ReplicaClient {
         return node.isSelf() || messenger().versionOf(node.endpoint()) >= MessagingVersion.V4;
     }
 
-    /// Sends a profiled read to a replica that [#canProfile].
-    public void readProfiled(
-            ReplicaNode from, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
-        request(from.endpoint(), Verb.READ, MessagingVersion.V4, payload, timeoutNanos, handler);
+    /// Whether a replica can serve a projected read.
+    public boolean canProject(ReplicaNode node) {
+        return node.isSelf() || messenger().versionOf(node.endpoint()) >= MessagingVersion.V5;
+    }
+
+    /// Sends a read that is profiled or projected only if the replica [#canProfile] or [#canProject].
+    ///
+    /// @param payload the encoded request
+    public void read(
+            ReplicaNode from,
+            ReadRequest read,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        int unprojected = read.profiled() ? MessagingVersion.V4 : MessagingVersion.OLDEST;
+        int version = read.unneeded() == null ? unprojected : MessagingVersion.V5;
+        request(from.endpoint(), Verb.READ, version, payload, timeoutNanos, handler);
     }
 
     /// Asks for the digest of what would be read.

@@ -63,6 +63,7 @@ final class CommandWriter {
         writePartitionPrefix(plan, rowKey);
         plan.where().clustering().writePrefix(workspace.evaluation, slice, rowKey);
         rowKey.writeByte(RowKeys.ROW_END);
+        command.omit(plan.fetched().unneeded());
         return command;
     }
 
@@ -74,6 +75,7 @@ final class CommandWriter {
         } else {
             writeScan(plan, table, resumed);
         }
+        command.omit(plan.fetched().unneeded());
         narrow(plan);
         return command;
     }

@@ -4,9 +4,12 @@ import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The columns that a statement fetches. Each has an index, and those stored in cells also have a slot in the row
 /// reader. Filled while the statement is bound, and read-only afterwards.
@@ -14,6 +17,7 @@ public final class FetchedColumns {
     private final TableSchema table;
     private final HiddenCells hidden;
     private final List<ColumnSchema> columns = new ArrayList<>();
+    private final BitSet unneeded = new BitSet();
     private int[] slotOfColumnId;
     private int slots;
     private boolean statics;
@@ -26,6 +30,13 @@ public final class FetchedColumns {
             slotOfColumnId[id] =
                     table.columnById(id) == null ? RowReader.DROPPED : RowReader.UNWANTED;
         }
+        for (ColumnSchema column : table.columns()) {
+            int fixedLength = column.type().fixedLength();
+            boolean isSmall = fixedLength >= 0 && fixedLength <= Projection.VALUE_BYTES_KEPT;
+            if (!column.isPrimaryKey() && !isSmall && !table.isCounter()) {
+                unneeded.set(column.id());
+            }
+        }
     }
 
     /// Index of the column, which is added if it is new.
@@ -35,6 +46,7 @@ public final class FetchedColumns {
             return known;
         }
         columns.add(column);
+        unneeded.clear(column.id());
         if (!column.isPrimaryKey()) {
             slotOfColumnId[column.id()] = slots++;
             statics |= column.kind() == ColumnKind.STATIC;
@@ -88,6 +100,11 @@ public final class FetchedColumns {
                 .mapToInt(ColumnSchema::id)
                 .sorted()
                 .toArray();
+    }
+
+    /// Ids of the columns that are not fetched and may be large; null if there are none. Must not be modified.
+    public @Nullable BitSet unneeded() {
+        return unneeded.isEmpty() ? null : unneeded;
     }
 
     public boolean hasStatics() {

@@ -5,8 +5,10 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// A request for key ranges of a table. [io.helenus.engine.replica.protocol] describes the response. Integers are
 /// big-endian; `varint` is unsigned LEB128.
@@ -18,6 +20,7 @@ import java.util.UUID;
 /// | bytes        | u32         | after so many the answer may end                                 |
 /// | now          | u32         | seconds since 1970                                               |
 /// | grace        | u32         | seconds; what was deleted longer ago is left out, unless now is 0 |
+/// | unneeded     | varint n, n | if projected: bit `i & 7` of byte `i >> 3` is set for column id i |
 /// | ranges       | …           | to the end, as follows                                           |
 /// | direction    | u8          | 0 ascending, 1 descending; 2 for places that an index names, see |
 /// |              |             | [io.helenus.engine.index.PlaceCursor]; 3 ascending from within a  |
@@ -31,16 +34,20 @@ import java.util.UUID;
 /// | from, to     | varint n, n | with direction 2: bounds of the postings; for the nearest vectors |
 /// |              |             | the other one, then u32 how many, u64 seconds since 1970         |
 ///
-/// From internode version 4, the top bit of `rows` marks a request as profiled.
+/// From internode version 4, the top bit of `rows` marks a request as profiled. From version 5, the top bit of
+/// `bytes` marks it as projected.
 ///
 /// @param profiled whether the response is to end with an [SSTableTrailer]
+/// @param unneeded ids of the columns whose content the response may omit; null if the request is not projected
 public record ReadRequest(
         UUID table,
         int rowsMax,
         int bytesMax,
         GracePeriod grace,
         List<KeyRange> ranges,
-        boolean profiled) {
+        boolean profiled,
+        @Nullable BitSet unneeded) {
+    private static final int PROJECTED = Integer.MIN_VALUE;
     private static final int PROFILED = Integer.MIN_VALUE;
     private static final int DESCENDING = 1;
     private static final int PLACES = 2;
@@ -54,18 +61,28 @@ public record ReadRequest(
 
     public ReadRequest(
             UUID table, int rowsMax, int bytesMax, GracePeriod grace, List<KeyRange> ranges) {
-        this(table, rowsMax, bytesMax, grace, ranges, false);
+        this(table, rowsMax, bytesMax, grace, ranges, false, null);
     }
 
     public ReadRequest asProfiled() {
-        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, true);
+        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, true, unneeded);
+    }
+
+    /// @param columns see [#unneeded]; must not be modified
+    public ReadRequest omitting(@Nullable BitSet columns) {
+        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, profiled, columns);
     }
 
     public ByteBuffer encode() {
         ByteWriter out = new ByteWriter(128);
         out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
-        out.writeInt(profiled ? rowsMax | PROFILED : rowsMax).writeInt(bytesMax);
+        out.writeInt(profiled ? rowsMax | PROFILED : rowsMax);
+        out.writeInt(unneeded == null ? bytesMax : bytesMax | PROJECTED);
         out.writeInt((int) grace.nowSeconds()).writeInt(grace.graceSeconds());
+        if (unneeded != null) {
+            byte[] bits = unneeded.toByteArray();
+            out.writeVarint(bits.length).writeBytes(bits);
+        }
         for (KeyRange range : ranges) {
             IndexSearch search = range.search;
             out.writeByte(direction(range));
@@ -104,6 +121,7 @@ public record ReadRequest(
         int rows = in.getInt();
         int bytesMax = in.getInt();
         GracePeriod grace = new GracePeriod(Integer.toUnsignedLong(in.getInt()), in.getInt());
+        BitSet unneeded = (bytesMax & PROJECTED) == 0 ? null : BitSet.valueOf(bytes(in));
         List<KeyRange> ranges = new ArrayList<>();
         while (in.hasRemaining()) {
             int direction = in.get();
@@ -114,7 +132,13 @@ public record ReadRequest(
             ranges.add(new KeyRange(start, end, direction == DESCENDING, search, rowBytes));
         }
         return new ReadRequest(
-                table, rows & ~PROFILED, bytesMax, grace, ranges, (rows & PROFILED) != 0);
+                table,
+                rows & ~PROFILED,
+                bytesMax & ~PROJECTED,
+                grace,
+                ranges,
+                (rows & PROFILED) != 0,
+                unneeded);
     }
 
     private static int rowBytes(ByteBuffer in, byte[] start) {
@@ -154,7 +178,7 @@ public record ReadRequest(
         } while (b < 0);
         if (length > in.remaining()) {
             throw new ReplicaFormatException(
-                    "Read request has a key of %d bytes, but %d bytes remain"
+                    "Read request has a field of %d bytes, but %d bytes remain"
                             .formatted(length, in.remaining()));
         }
         byte[] bytes = new byte[length];

@@ -4,6 +4,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 
 /// Encodes the output of cursors as a read response (format: see the package). Reused; one thread.
 public final class ReadResponseWriter {
@@ -41,6 +42,17 @@ public final class ReadResponseWriter {
     /// @return how many rows there were, or [#CUT_SHORT]
     public int write(
             RowCursor cursor, boolean reversed, int rowsMax, int bytesMax, ByteWriter out) {
+        return write(cursor, reversed, rowsMax, bytesMax, () -> false, out);
+    }
+
+    /// @param hasReadEnough a further limit: the answer is cut short when this is true
+    public int write(
+            RowCursor cursor,
+            boolean reversed,
+            int rowsMax,
+            int bytesMax,
+            BooleanSupplier hasReadEnough,
+            ByteWriter out) {
         int lengthAt = out.length();
         out.writeInt(0);
         last.clear();
@@ -56,7 +68,10 @@ public final class ReadResponseWriter {
         while (kind != Kind.END) {
             boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, rowLength(cursor, kind));
             boolean mayEnd = last.length() > 0 && (isNewRow || kind == Kind.BOUNDARY);
-            if (mayEnd && ((rows > 0 && rows >= rowsMax) || out.length() - lengthAt > bytesMax)) {
+            if (mayEnd
+                    && ((rows > 0 && rows >= rowsMax)
+                            || out.length() - lengthAt > bytesMax
+                            || hasReadEnough.getAsBoolean())) {
                 break;
             }
             if (isNewRow) {

@@ -42,6 +42,9 @@
 /// [io.helenus.sstable.model.RowReader] applies them. In reverse order they would arrive after read repair had spread
 /// those elements, so a reversed read never splits a row.
 ///
+/// The response to a projected request ends with one more byte, after the sections and any `SSTableTrailer`: 1 if the
+/// replica has omitted something ([io.helenus.sstable.model.Projection]), else 0.
+///
 /// | digest field | type | meaning |
 /// |---|---|---|
 /// | hash | 16 | MD5 of the response |

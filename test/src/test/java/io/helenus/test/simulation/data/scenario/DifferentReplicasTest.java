@@ -21,6 +21,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,8 +37,14 @@ final class DifferentReplicasTest {
     private static final int ROWS = 8;
     private static final int VALUES = 5;
     private static final int MAP_KEYS = 3;
+
+    /// Large enough for replicas to omit from reads that do not select them.
+    private static final int BLOB_BYTES = 300;
+
+    private static final int SET_ELEMENTS = 24;
     private static final String COLUMNS =
-            " (p int, c int, s int static, v int, w int, m map<int, int>, PRIMARY KEY (p, c))";
+            " (p int, c int, s int static, v int, w int, m map<int, int>, b blob, e set<int>,"
+                    + " PRIMARY KEY (p, c))";
     private static final String ALL_COLUMNS = "SELECT p, c, s, v, w, m[0], m[1], m[2] FROM ";
 
     @TempDir Path directory;
@@ -100,6 +108,7 @@ final class DifferentReplicasTest {
                     client.read(Query.of(ALL, all, p));
                 }
                 client.requireEqualReplicas(all, PARTITIONS, "after reads that repair");
+                compare("SELECT p, c FROM %s WHERE b > 0x00 ALLOW FILTERING");
             }
         }
 
@@ -124,7 +133,7 @@ final class DifferentReplicasTest {
             int c = random.nextInt(ROWS);
             int value = random.nextInt(VALUES);
             String where = " WHERE p = " + p;
-            return switch (random.nextInt(16)) {
+            return switch (random.nextInt(21)) {
                 case 0, 1, 2, 3, 4 ->
                         "INSERT INTO %%s (p, c, v, w) VALUES (%d, %d, %d, %d)%s"
                                 .formatted(p, c, value, random.nextInt(VALUES), using);
@@ -151,6 +160,30 @@ final class DifferentReplicasTest {
                                 + where
                                 + " AND c = "
                                 + c;
+                case 15, 16 ->
+                        "UPDATE %s"
+                                + using
+                                + " SET b = 0x"
+                                + "0%d".formatted(value).repeat(BLOB_BYTES)
+                                + where
+                                + " AND c = "
+                                + c;
+                case 17, 18 ->
+                        "UPDATE %s"
+                                + using
+                                + " SET e = e + "
+                                + elements(value)
+                                + where
+                                + " AND c = "
+                                + c;
+                case 19 ->
+                        "UPDATE %s"
+                                + using
+                                + " SET e = e - "
+                                + elements(value)
+                                + where
+                                + " AND c = "
+                                + c;
                 default ->
                         "UPDATE %s"
                                 + using
@@ -159,6 +192,12 @@ final class DifferentReplicasTest {
                                 + " AND c = "
                                 + c;
             };
+        }
+
+        private static String elements(int first) {
+            return IntStream.range(first, first + SET_ELEMENTS)
+                    .mapToObj(Integer::toString)
+                    .collect(Collectors.joining(", ", "{", "}"));
         }
 
         private String query() {

@@ -209,7 +209,7 @@ final class LargeRowsTest {
         fillCells(0);
 
         CqlException failure =
-                client.failure(writer, Query.of(ALL, "SELECT k FROM wide WHERE k = 1"));
+                client.failure(writer, Query.of(ALL, "SELECT * FROM wide WHERE k = 1"));
 
         assertThat(failure.code()).isEqualTo(ErrorCode.READ_FAILURE);
         assertThat(failure)

@@ -1,0 +1,160 @@
+package io.helenus.sstable.model;
+
+/// Applies a [Projection] to a cursor. A cell whose value is omitted keeps its timestamp and expiry, because a row
+/// exists as long as any of its cells is live, selected or not. Tombstones and counters are unchanged.
+final class ProjectingCursor extends FilterCursor {
+    private static final int COLUMN_ID_MAX = 0xFFFF;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Projection projection;
+    private final boolean omitsElements;
+    private final long nowSeconds;
+    private final RowView row = new RowView();
+    private final ElementView element = new ElementView();
+    private final RowWriter writer = new RowWriter();
+
+    /// Row key and column id of the unneeded collection that was seen last.
+    private final ByteWriter collection = new ByteWriter(0);
+
+    /// How many live elements of that collection were kept, and when the last of them expires.
+    private int elementsKept;
+
+    private long latestExpiry;
+
+    ProjectingCursor(
+            RowCursor source, Projection projection, boolean omitsElements, long nowSeconds) {
+        super(source);
+        this.projection = projection;
+        this.omitsElements = omitsElements;
+        this.nowSeconds = nowSeconds;
+    }
+
+    @Override
+    public boolean nextWithin(int items) {
+        for (int left = items; left > 0; left--) {
+            if (!source.nextWithin(left)) {
+                return false;
+            }
+            kind = source.kind();
+            beforeTimestamp = source.beforeTimestamp();
+            beforeTime = source.beforeDeletionTime();
+            afterTimestamp = source.afterTimestamp();
+            afterTime = source.afterDeletionTime();
+            if (kind == Kind.END) {
+                return true;
+            }
+            takeValue();
+            if (kind == Kind.ROW && source.valueLength() > Projection.VALUE_BYTES_KEPT) {
+                projectRow();
+            }
+            if (kind != Kind.ELEMENT || projectElement()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void projectRow() {
+        byte[] array = source.valueArray();
+        row.wrap(array, source.valueOffset(), source.valueLength());
+        boolean hasOmissions = false;
+        while (!hasOmissions && row.nextCell()) {
+            hasOmissions = isOmitted(row.cell().columnId, row.cell());
+        }
+        if (!hasOmissions) {
+            return;
+        }
+        row.wrap(array, source.valueOffset(), source.valueLength());
+        writer.beginAs(rewritten.clear(), array, row, true, true);
+        while (row.nextCell()) {
+            CellView cell = row.cell();
+            if (!isOmitted(cell.columnId, cell)) {
+                writer.copy(array, cell);
+                continue;
+            }
+            projection.countOmitted(cell.valueLength);
+            if (cell.expires()) {
+                writer.expiringCell(
+                        cell.columnId, cell.timestamp, cell.ttl, cell.time, array, 0, 0);
+            } else {
+                writer.cell(cell.columnId, cell.timestamp, array, 0, 0);
+            }
+        }
+        writer.end();
+        takeRewritten();
+    }
+
+    private boolean isOmitted(int columnId, CellView cell) {
+        return cell.valueLength > Projection.VALUE_BYTES_KEPT && projection.isUnneeded(columnId);
+    }
+
+    /// @return false if the whole element is omitted
+    private boolean projectElement() {
+        byte[] array = source.valueArray();
+        CellView cell = element.wrap(array, source.valueOffset(), source.valueLength()).cell();
+        int rowKeyBytes = source.keyLength() - element.suffixLength();
+        int columnId =
+                ByteWriter.getUnsignedShort(source.keyArray(), source.keyOffset() + rowKeyBytes);
+        if (omitsElements
+                && projection.isUnneeded(columnId)
+                && cell.isLive(nowSeconds)
+                && isRedundant(cell, rowKeyBytes + RowKeys.COLUMN_ID_BYTES)) {
+            projection.countOmitted(source.keyLength() + source.valueLength());
+            if (latestExpiry == NEVER && columnId < COLUMN_ID_MAX) {
+                collection.setLength(rowKeyBytes).writeShort(columnId + 1);
+                source.skipTo(collection.array(), 0, collection.length());
+                collection.clear();
+            }
+            return false;
+        }
+        if (isOmitted(columnId, cell)) {
+            projection.countOmitted(cell.valueLength);
+            int suffix = element.suffixLength();
+            if (cell.expires()) {
+                RowWriter.expiringElement(
+                        rewritten.clear(),
+                        suffix,
+                        cell.timestamp,
+                        cell.ttl,
+                        cell.time,
+                        array,
+                        0,
+                        0);
+            } else {
+                RowWriter.element(rewritten.clear(), suffix, cell.timestamp, array, 0, 0);
+            }
+            takeRewritten();
+        }
+        return true;
+    }
+
+    /// Whether enough elements of this one's collection were kept, and one of them lives at least as long.
+    private boolean isRedundant(CellView cell, int collectionKeyBytes) {
+        byte[] key = source.keyArray();
+        int offset = source.keyOffset();
+        if (RowKeys.compare(
+                        key, offset, collectionKeyBytes, collection.array(), 0, collection.length())
+                != 0) {
+            collection.clear().writeBytes(key, offset, collectionKeyBytes);
+            elementsKept = 0;
+            latestExpiry = 0;
+        }
+        long expiry = cell.expires() ? Integer.toUnsignedLong(cell.time) : NEVER;
+        if (elementsKept >= Projection.ELEMENTS_KEPT && expiry <= latestExpiry) {
+            return true;
+        }
+        elementsKept++;
+        latestExpiry = Math.max(latestExpiry, expiry);
+        return false;
+    }
+
+    @Override
+    public void skipTo(byte[] key, int offset, int length) {
+        source.skipTo(key, offset, length);
+    }
+
+    @Override
+    public void close() {
+        source.close();
+    }
+}

@@ -1,0 +1,125 @@
+#!/usr/bin/python3
+"""What it costs to read one small column at QUORUM from rows of different sizes, in CPU time of three nodes together:
+
+    projection.py [--network 127.0.0] [--rounds N] [--reads N] [--helenus LAUNCHER]
+
+Each table has 16 rows with an int. The others also have a blob of 1 MiB, or a map of 1,024 values of 1 KiB, which was
+flushed before the int was written. Rounds alternate between the tables; the first third is warm-up. JIT compiler threads
+are not counted. Needs Debian's Python driver. Fails if a value is wrong, or a large row costs more than twice a small one."""
+
+import argparse
+import logging
+import os
+import statistics
+import subprocess
+import sys
+import tempfile
+import time
+import warnings
+from contextlib import ExitStack
+from pathlib import Path
+
+with warnings.catch_warnings(action="ignore"):
+    from cassandra import ConsistencyLevel
+    from cassandra.cluster import Cluster
+    from cassandra.concurrent import execute_concurrent_with_args
+
+warnings.filterwarnings("ignore")
+logging.getLogger("cassandra").setLevel(logging.CRITICAL)
+
+ROWS = 16
+IN_FLIGHT = 64
+RATIO_MAX = 2
+TABLES = {
+    "small": ("blob", os.urandom(100)),
+    "large_blob": ("blob", os.urandom(1 << 20)),
+    "large_map": ("map<int, blob>", {key: os.urandom(1 << 10) for key in range(1 << 10)}),
+}
+
+
+def start_node(stack: ExitStack, helenus: str, work: Path, address: str, seed: str) -> int:
+    log = work / f"{address}.out"
+    command = [helenus, "server", "--data", work / address, "--address", address, "--seeds", seed]
+    command += ["--set", f"admin_address={address}"]
+    node = subprocess.Popen(command, stdout=stack.enter_context(log.open("w")), stderr=subprocess.STDOUT)
+    stack.callback(node.wait)
+    stack.callback(node.terminate)
+    while "Helenus is ready" not in log.read_text():
+        if node.poll() is not None:
+            sys.exit(log.read_text())
+        time.sleep(0.1)
+    return node.pid
+
+
+def cpu_nanos(pids: list[int]) -> dict[Path, int]:
+    """By thread, because threads end during a round."""
+    nanos = {}
+    for pid in pids:
+        for thread in Path(f"/proc/{pid}/task").iterdir():
+            try:
+                if "Compiler" not in (thread / "comm").read_text():
+                    nanos[thread] = int((thread / "schedstat").read_text().split()[0])
+            except OSError:
+                continue
+    return nanos
+
+
+def prepare(session, text: str, level: int):
+    statement = session.prepare(text)
+    statement.consistency_level = level
+    return statement
+
+
+def fill(session, helenus: str, addresses: list[str]) -> None:
+    session.execute("CREATE KEYSPACE bench WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}")
+    for table, (column_type, value) in TABLES.items():
+        session.execute(f"CREATE TABLE bench.{table} (k int PRIMARY KEY, v int, other {column_type})")
+        insert = prepare(session, f"INSERT INTO bench.{table} (k, other) VALUES (?, ?)", ConsistencyLevel.ALL)
+        for key in range(ROWS):
+            session.execute(insert, (key, value))
+    for address in addresses:
+        subprocess.run([helenus, "node", "--host", address, "flush"], check=True, stdout=subprocess.DEVNULL)
+    for table in TABLES:
+        update = prepare(session, f"UPDATE bench.{table} SET v = ? WHERE k = ?", ConsistencyLevel.ALL)
+        for key in range(ROWS):
+            session.execute(update, (key, key))
+
+
+def micros_per_read(session, select, pids: list[int], reads: int) -> float:
+    keys = [(i % ROWS,) for i in range(reads)]
+    before = cpu_nanos(pids)
+    results = execute_concurrent_with_args(session, select, keys, concurrency=IN_FLIGHT)
+    nanos = sum(after - before.get(thread, 0) for thread, after in cpu_nanos(pids).items())
+    if [tuple(rows.one()) for _, rows in results] != keys:
+        sys.exit(f"Wrong values from {select.query_string}")
+    return nanos / 1000 / reads
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser.add_argument("--network", default="127.0.0")
+    parser.add_argument("--rounds", type=int, default=30)
+    parser.add_argument("--reads", type=int, default=4000, help="per table and round")
+    parser.add_argument("--helenus", default=str(Path(__file__).resolve().parents[2] / "tools/bin/helenus"))
+    options = parser.parse_args()
+    addresses = [f"{options.network}.{node}" for node in (1, 2, 3)]
+    with ExitStack() as stack:
+        work = Path(stack.enter_context(tempfile.TemporaryDirectory()))
+        pids = [start_node(stack, options.helenus, work, address, addresses[0]) for address in addresses]
+        session = stack.enter_context(Cluster(addresses, protocol_version=4, compression=False)).connect()
+        fill(session, options.helenus, addresses)
+        selects = {
+            table: prepare(session, f"SELECT v FROM bench.{table} WHERE k = ?", ConsistencyLevel.QUORUM)
+            for table in TABLES
+        }
+        rounds = [
+            {table: micros_per_read(session, select, pids, options.reads) for table, select in selects.items()}
+            for _ in range(options.rounds)
+        ][options.rounds // 3 :]
+    ratios = {table: statistics.median(each[table] / each["small"] for each in rounds) for table in TABLES}
+    for table, ratio in ratios.items():
+        print(f"{table:<12}{statistics.median(each[table] for each in rounds):>10.1f} µs{ratio:>8.2f}")
+    sys.exit(0 if max(ratios.values()) <= RATIO_MAX else 1)
+
+
+main()
