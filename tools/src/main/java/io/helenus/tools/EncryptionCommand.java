@@ -115,7 +115,7 @@ final class EncryptionCommand implements Command {
     }
 
     private static void printIds(Path file, Context context) throws IOException {
-        String id = EncryptedStorageFiles.keyId(new NioStorageFiles(), file);
+        String id = EncryptedStorageFiles.keyId(KeyArguments.storedFiles(), file);
         if (id != null) {
             context.out().println(id);
             return;

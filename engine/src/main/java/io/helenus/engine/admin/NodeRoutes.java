@@ -107,7 +107,7 @@ final class NodeRoutes {
     }
 
     private long loadBytes() {
-        return allFiles().stream().mapToLong(sstable -> sstable.file().bytes()).sum();
+        return allFiles().stream().mapToLong(SSTable::localBytes).sum();
     }
 
     private List<SSTable> allFiles() {
@@ -127,7 +127,7 @@ final class NodeRoutes {
         long repaired =
                 allFiles().stream()
                         .filter(sstable -> sstable.file().repairedAt() > 0)
-                        .mapToLong(sstable -> sstable.file().bytes())
+                        .mapToLong(SSTable::localBytes)
                         .sum();
         return all == 0 ? 100 : 100.0 * repaired / all;
     }

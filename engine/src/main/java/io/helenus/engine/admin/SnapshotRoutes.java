@@ -11,6 +11,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableImport;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.streaming.OwnershipCheck;
+import io.helenus.sstable.file.ColdReadException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -385,6 +386,18 @@ final class SnapshotRoutes {
         return sstables.stream().map(sstable -> sstable.file().fileName()).toList();
     }
 
+    private static boolean hasLostItsObject(SSTable sstable) throws IOException {
+        try {
+            sstable.table().engine().files().checkColdObject(sstable.path());
+            return false;
+        } catch (ColdReadException e) {
+            if (e.isObjectLost()) {
+                return true;
+            }
+            throw AdminException.conflict(e.getMessage() + "; it was not discarded");
+        }
+    }
+
     /// Only what is damaged: a sound file is taken away by DROP and TRUNCATE, which say what they do.
     private Json discard(AdminRequest request) throws IOException {
         TableStore table = tables.one(request).store();
@@ -395,7 +408,7 @@ final class SnapshotRoutes {
             if (!sstable.file().fileName().equals(name)) {
                 continue;
             }
-            if (!sstable.isDamaged()) {
+            if (!sstable.isDamaged() && !hasLostItsObject(sstable)) {
                 throw AdminException.conflict(
                         "%s is not known to be damaged, so it was not discarded"
                                 .formatted(sstable.path()));

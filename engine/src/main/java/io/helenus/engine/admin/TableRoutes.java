@@ -114,7 +114,9 @@ final class TableRoutes {
                         .put("sstable_count", table.sstables().size())
                         .put("damaged_sstable_count", damaged)
                         .put("max_sstable_size", largest)
-                        .put("space_used_live", bytes)
+                        .put(
+                                "space_used_live",
+                                table.sstables().stream().mapToLong(SSTable::localBytes).sum())
                         .put(
                                 "space_used_by_snapshots",
                                 inSnapshots.getOrDefault(table.name().toString(), 0L))

@@ -22,8 +22,8 @@ public sealed interface ClusterTransformation {
 
     /// A change of the schema.
     record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {
-        /// Earlier releases refuse a schema with the options `tombstone_gc` and `per_partition_rate_limit`, which are
-        /// stored unless they have their defaults.
+        /// Earlier releases refuse a schema with the options `tombstone_gc`, `per_partition_rate_limit` and
+        /// `cold_storage`, which are stored unless they have their defaults.
         @Override
         public int requiredFeatureLevel() {
             if (change instanceof SchemaTransformation.UpdateRestore
@@ -37,6 +37,9 @@ public sealed interface ClusterTransformation {
                         case SchemaTransformation.AlterOptions alter -> alter.options();
                         default -> TableOptions.DEFAULT;
                     };
+            if (options.coldStorage().isSet()) {
+                return FeatureLevel.FOUR;
+            }
             return options.tombstoneGc() == TombstoneGc.REPAIR && !options.rateLimit().isSet()
                     ? ClusterTransformation.super.requiredFeatureLevel()
                     : FeatureLevel.THREE;

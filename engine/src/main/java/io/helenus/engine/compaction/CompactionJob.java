@@ -428,6 +428,7 @@ final class CompactionJob {
                             && Arrays.compareUnsigned(file.file().lastKey(), first) >= 0;
             if (!plan.all().contains(file)
                     && !file.isDamaged()
+                    && !file.isCold()
                     && overlaps
                     && (plan.overlapping() == Overlapping.CELL
                             || file.reader().metadata().hasDeletions())) {

@@ -41,8 +41,12 @@ sealed interface CompactionStrategy
         Situation without(Collection<FileFacts> chosen) {
             List<FileFacts> left = new ArrayList<>(idle);
             left.removeAll(chosen);
+            return withIdle(left);
+        }
+
+        Situation withIdle(List<FileFacts> others) {
             return new Situation(
-                    left,
+                    others,
                     all,
                     whole,
                     nowSeconds,

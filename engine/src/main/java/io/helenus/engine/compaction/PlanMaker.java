@@ -77,9 +77,10 @@ final class PlanMaker {
         table.flushSizes.look(bytes);
         List<FileFacts> whole = facts(table, files);
         Set<Long> idle = new HashSet<>();
+        Set<Long> cold = new HashSet<>();
         for (SSTable file : files) {
             if (!file.isDamaged() && !table.store.isReserved(file)) {
-                idle.add(file.generation());
+                (file.isCold() ? cold : idle).add(file.generation());
             }
         }
         TableCompaction settings = table.settings;
@@ -94,22 +95,39 @@ final class PlanMaker {
                         group.stream().filter(file -> idle.contains(file.generation())).toList();
                 // Where only repaired deletions may go, no other file goes for what has expired.
                 boolean mayPurge = repaired || !settings.onlyPurgeRepaired();
+                Situation situation =
+                        new Situation(
+                                idleGroup,
+                                group,
+                                whole,
+                                nowSeconds(),
+                                nowSeconds() - settings.gcGraceSeconds(),
+                                checkExpired && mayPurge,
+                                memtables::memtablesHoldUpTo,
+                                table.flushSizes.average(),
+                                roomBytes);
                 picks.addAll(
                         (mayPurge ? strategy : CompactionStrategy.keepingDeletions(settings))
-                                .picks(
-                                        new Situation(
-                                                idleGroup,
-                                                group,
-                                                whole,
-                                                nowSeconds(),
-                                                nowSeconds() - settings.gcGraceSeconds(),
-                                                checkExpired && mayPurge,
-                                                memtables::memtablesHoldUpTo,
-                                                table.flushSizes.average(),
-                                                roomBytes)));
+                                .picks(situation));
+                picks.addAll(expiredCold(situation, cold, settings.strategy()));
             }
         }
         return picks;
+    }
+
+    /// A strategy never merges a cold SSTable, which would download it. One that has expired is dropped unread.
+    private static List<Pick> expiredCold(
+            Situation situation, Set<Long> cold, StrategyOptions strategy) {
+        if (cold.isEmpty()
+                || !situation.checkExpired()
+                || !(strategy instanceof StrategyOptions.TimeWindow options)) {
+            return List.of();
+        }
+        List<FileFacts> candidates =
+                situation.all().stream().filter(file -> cold.contains(file.generation())).toList();
+        List<FileFacts> expired =
+                ExpiredFiles.find(situation.withIdle(candidates), options.ignoreOverlaps());
+        return expired.isEmpty() ? List.of() : List.of(TimeWindowStrategy.dropping(expired));
     }
 
     private boolean isTimeToCheckExpired(TableState table, StrategyOptions strategy) {
@@ -142,8 +160,9 @@ final class PlanMaker {
         return table.store.sstables().stream().filter(file -> !file.isDamaged()).toList();
     }
 
+    /// Leaves cold SSTables out: merged with the newest window, they would all return to the local disk.
     List<Plan> major(TableState table, boolean splitOutput) {
-        List<SSTable> files = intact(table);
+        List<SSTable> files = intact(table).stream().filter(file -> !file.isCold()).toList();
         List<FileFacts> facts = facts(table, files);
         CompactionStrategy strategy = CompactionStrategy.of(table.settings);
         List<Plan> plans = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.helenus.engine.encryption;
 
+import io.helenus.engine.storage.files.ReadOnlyFile;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.CorruptFileException;
 import io.helenus.sstable.file.ReadBuffer;

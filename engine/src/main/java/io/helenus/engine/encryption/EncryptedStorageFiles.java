@@ -1,5 +1,7 @@
 package io.helenus.engine.encryption;
 
+import io.helenus.engine.storage.files.ForwardingFiles;
+import io.helenus.engine.storage.files.ReplaceableFile;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
@@ -17,13 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Encrypts the files that are written through it with the keyring's current key, and reads plain files and those
 /// of any key in the keyring. Callers see only plain bytes, offsets and sizes. Any thread.
-public final class EncryptedStorageFiles implements StorageFiles {
+public final class EncryptedStorageFiles extends ForwardingFiles {
     /// A snapshot's list of file names and times, which backup programs read.
     static final String PLAIN_NAME = "manifest.json";
 
     private static final Pattern COPY_NAME = Pattern.compile("reencrypt-[0-9]+\\.tmp");
 
-    private final StorageFiles files;
     private final FileCodec codec;
     private final Set<ReplaceableFile> readers = ConcurrentHashMap.newKeySet();
     private final AtomicLong copies = new AtomicLong();
@@ -42,7 +43,7 @@ public final class EncryptedStorageFiles implements StorageFiles {
     }
 
     EncryptedStorageFiles(StorageFiles files, FileCodec codec) {
-        this.files = files;
+        super(files);
         this.codec = codec;
     }
 
@@ -242,60 +243,5 @@ public final class EncryptedStorageFiles implements StorageFiles {
     /// What they have open no longer has this name.
     private void forgetReaders(Path path) {
         readers.removeIf(reader -> reader.path().equals(path));
-    }
-
-    @Override
-    public void link(Path existing, Path link) throws IOException {
-        files.link(existing, link);
-    }
-
-    @Override
-    public Object identity(Path path) throws IOException {
-        return files.identity(path);
-    }
-
-    @Override
-    public long storedBytes(Path path) throws IOException {
-        return files.storedBytes(path);
-    }
-
-    @Override
-    public List<Path> list(Path directory) throws IOException {
-        return files.list(directory);
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return files.exists(path);
-    }
-
-    @Override
-    public boolean isDirectory(Path path) throws IOException {
-        return files.isDirectory(path);
-    }
-
-    @Override
-    public long lastModifiedMillis(Path path) throws IOException {
-        return files.lastModifiedMillis(path);
-    }
-
-    @Override
-    public long lastChangedMillis(Path path) throws IOException {
-        return files.lastChangedMillis(path);
-    }
-
-    @Override
-    public long usableBytes(Path directory) throws IOException {
-        return files.usableBytes(directory);
-    }
-
-    @Override
-    public void createDirectories(Path directory) throws IOException {
-        files.createDirectories(directory);
-    }
-
-    @Override
-    public void forceDirectory(Path directory) throws IOException {
-        files.forceDirectory(directory);
     }
 }

@@ -3,6 +3,7 @@ package io.helenus.engine.encryption;
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -71,6 +72,11 @@ public final class EncryptionAtRest implements AutoCloseable {
     /// The files below the encryption, with their stored bytes.
     public StorageFiles rawStorage() {
         return rawStorage;
+    }
+
+    /// The plain content of a stored file.
+    public BlockFile decrypt(BlockFile stored) throws IOException {
+        return codec.reader(stored);
     }
 
     public LogFiles log() {

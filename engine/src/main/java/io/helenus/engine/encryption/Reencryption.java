@@ -1,6 +1,7 @@
 package io.helenus.engine.encryption;
 
 import io.helenus.engine.metadatalog.MetadataFiles;
+import io.helenus.sstable.file.ColdReadException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.NoSuchFileException;
@@ -111,7 +112,7 @@ public final class Reencryption {
         for (Map.Entry<KeyUsage.Entry, Object> link : identities.entrySet()) {
             try {
                 rewrite(link.getKey(), link.getValue(), done);
-            } catch (IOException e) {
+            } catch (IOException | ColdReadException e) {
                 requireRunning();
                 failed(link.getKey(), e);
             }
@@ -149,7 +150,7 @@ public final class Reencryption {
         }
     }
 
-    private void failed(KeyUsage.Entry entry, IOException why) {
+    private void failed(KeyUsage.Entry entry, Exception why) {
         if (!(why instanceof NoSuchFileException)) { // compacted away, or its snapshot was cleared
             failures.put(entry.path(), String.valueOf(why.getMessage()));
         }

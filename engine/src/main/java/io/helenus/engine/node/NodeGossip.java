@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.cluster.gossip.LocalState;
 import io.helenus.engine.messaging.connection.NettyTransport;
 import io.helenus.engine.schema.system.NodeInfo;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.gossip.exchange.StateKey;
 import java.net.InetAddress;
@@ -76,7 +77,7 @@ final class NodeGossip implements LocalState {
             loadBytes =
                     storage.tables().stream()
                             .flatMap(table -> table.sstables().stream())
-                            .mapToLong(sstable -> sstable.file().bytes())
+                            .mapToLong(SSTable::localBytes)
                             .sum();
         }
         return loadBytes;

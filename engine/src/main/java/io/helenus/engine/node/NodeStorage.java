@@ -16,6 +16,7 @@ import io.helenus.engine.placement.ClusterEpochs;
 import io.helenus.engine.placement.ClusterReplicas;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.HintSink;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageEnvironment;
 import io.helenus.engine.storage.StorageListener;
@@ -194,7 +195,7 @@ final class NodeStorage {
     long fileBytes() {
         return engine.tables().stream()
                 .flatMap(table -> table.sstables().stream())
-                .mapToLong(sstable -> sstable.file().bytes())
+                .mapToLong(SSTable::localBytes)
                 .sum();
     }
 }

@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
@@ -14,6 +15,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,37 +38,52 @@ public final class NodeThreads implements AutoCloseable {
     /// @param readerQueue requests that may wait for one of them
     NodeThreads(int readerThreads, int readerQueue) {
         readers =
-                new ThreadPoolExecutor(
+                new Pool(
                         readerThreads,
-                        readerThreads,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
                         new ArrayBlockingQueue<>(readerQueue),
-                        factory("helenus-reader"));
-        readers.allowCoreThreadTimeOut(true);
+                        "helenus-reader",
+                        true);
         storage = unbounded(STORAGE_THREADS, "helenus-storage");
-        queuedWrites = unbounded(QUEUED_WRITE_THREADS, "helenus-writer");
+        queuedWrites =
+                new Pool(QUEUED_WRITE_THREADS, new LinkedBlockingQueue<>(), "helenus-writer", true);
         requests = new RequestThreads(readers);
         ticks = new ReportingScheduler(factory("helenus-tick"));
     }
 
-    private static ThreadPoolExecutor unbounded(int threads, String name) {
-        ThreadPoolExecutor pool =
-                new ThreadPoolExecutor(
-                        threads,
-                        threads,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        factory(name));
-        pool.allowCoreThreadTimeOut(true);
-        return pool;
+    /// A pool for background work, whose threads exist only while it has some.
+    public static ThreadPoolExecutor unbounded(int threads, String name) {
+        return new Pool(threads, new LinkedBlockingQueue<>(), name, false);
+    }
+
+    /// Whether a client may be waiting for the calling thread.
+    public static boolean isServingRequest() {
+        Thread thread = Thread.currentThread();
+        return thread.isVirtual() || thread instanceof PoolThread own && own.pool.servesRequests;
+    }
+
+    /// Runs a wait for something other than the disks. If the calling thread belongs to a pool, the pool has one more
+    /// thread meanwhile. The caller bounds the number of such waits.
+    public static void replacedDuring(Runnable wait) {
+        if (!(Thread.currentThread() instanceof PoolThread own)) {
+            wait.run();
+            return;
+        }
+        own.pool.grow();
+        try {
+            wait.run();
+        } finally {
+            own.pool.shrink();
+        }
     }
 
     public static ThreadFactory factory(String name) {
+        return factory(name, Thread::new);
+    }
+
+    private static ThreadFactory factory(String name, BiFunction<Runnable, String, Thread> create) {
         AtomicInteger number = new AtomicInteger();
         return work -> {
-            Thread thread = new Thread(work, name + "-" + number.incrementAndGet());
+            Thread thread = create.apply(work, name + "-" + number.incrementAndGet());
             thread.setDaemon(true);
             thread.setUncaughtExceptionHandler(NodeThreads::logUncaught);
             return thread;
@@ -82,7 +99,7 @@ public final class NodeThreads implements AutoCloseable {
     }
 
     /// Runs each task on a new virtual thread whose failure is logged.
-    static Executor virtualThreadPerTask(String name) {
+    public static Executor virtualThreadPerTask(String name) {
         ThreadFactory threads = virtualFactory(name);
         return task -> threads.newThread(task).start();
     }
@@ -145,6 +162,37 @@ public final class NodeThreads implements AutoCloseable {
         awaitEnd(readers, END_SECONDS);
         awaitEnd(queuedWrites, END_SECONDS);
         awaitEnd(storage, END_SECONDS);
+    }
+
+    /// A pool of a fixed size, not counting the threads that are in [#replacedDuring].
+    private static final class Pool extends ThreadPoolExecutor {
+        final boolean servesRequests;
+
+        Pool(int threads, BlockingQueue<Runnable> queue, String name, boolean servesRequests) {
+            super(threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, queue);
+            this.servesRequests = servesRequests;
+            setThreadFactory(factory(name, (work, title) -> new PoolThread(this, work, title)));
+            allowCoreThreadTimeOut(true);
+        }
+
+        synchronized void grow() {
+            setMaximumPoolSize(getMaximumPoolSize() + 1);
+            setCorePoolSize(getCorePoolSize() + 1);
+        }
+
+        synchronized void shrink() {
+            setCorePoolSize(getCorePoolSize() - 1);
+            setMaximumPoolSize(getMaximumPoolSize() - 1);
+        }
+    }
+
+    private static final class PoolThread extends Thread {
+        final Pool pool;
+
+        PoolThread(Pool pool, Runnable work, String name) {
+            super(work, name);
+            this.pool = pool;
+        }
     }
 
     /// A single-threaded scheduler that passes a task's failure to the thread's uncaught exception handler. The JDK's

@@ -2,6 +2,7 @@ package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.options.CachingParams;
+import io.helenus.engine.schema.options.ColdStorageOption;
 import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.schema.options.CompressionParams;
 import io.helenus.engine.schema.options.DateTieredCompaction;
@@ -47,6 +48,7 @@ public record TableOptions(
         SpeculativeRetry speculativeRetry,
         TombstoneGc tombstoneGc,
         PartitionRateLimit rateLimit,
+        ColdStorageOption coldStorage,
         CompactStorage compactStorage) {
     public static final int TTL_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
     public static final String MEMTABLE_DEFAULT = "default";
@@ -72,6 +74,7 @@ public record TableOptions(
                     SpeculativeRetry.DEFAULT,
                     TombstoneGc.REPAIR,
                     PartitionRateLimit.NONE,
+                    ColdStorageOption.OFF,
                     CompactStorage.NONE);
 
     /// Below this a bloom filter would need more bits and hashes than it may have.
@@ -131,6 +134,7 @@ public record TableOptions(
                     SPECULATIVE_RETRY,
                     TombstoneGc.OPTION,
                     PartitionRateLimit.OPTION,
+                    ColdStorageOption.OPTION,
                     ID);
 
     private static final Set<String> KNOWN = known();
@@ -191,6 +195,7 @@ public record TableOptions(
                         newSpeculativeRetry,
                         tombstoneGc(properties, warnings),
                         rateLimit(properties),
+                        coldStorage(properties),
                         compactStorage);
         changed.check();
         return changed;
@@ -234,6 +239,9 @@ public record TableOptions(
         if (rateLimit.isSet()) { // likewise
             shown.put(PartitionRateLimit.OPTION, rateLimit.asMap());
         }
+        if (coldStorage.isSet()) { // likewise
+            shown.put(ColdStorageOption.OPTION, coldStorage.asMap());
+        }
         if (compactStorage != CompactStorage.NONE) {
             shown.put(CompactStorage.OPTION, compactStorage.text());
         }
@@ -269,6 +277,16 @@ public record TableOptions(
     private PartitionRateLimit rateLimit(Properties properties) {
         Map<String, String> map = properties.map(PartitionRateLimit.OPTION);
         return map == null ? rateLimit : PartitionRateLimit.of(map);
+    }
+
+    private ColdStorageOption coldStorage(Properties properties) {
+        Map<String, String> map = properties.map(ColdStorageOption.OPTION);
+        return map == null ? coldStorage : ColdStorageOption.of(map);
+    }
+
+    /// As [ColdStorageOption#horizon]: an SSTable with no later write timestamp belongs in cold storage.
+    public long coldHorizon(long nowMillis) {
+        return coldStorage.horizon(compaction, nowMillis);
     }
 
     /// Whether tombstones are kept until repair has verified them. Cassandra's compaction option asks for the same.
@@ -338,6 +356,7 @@ public record TableOptions(
                             .formatted(minIndexInterval, maxIndexInterval));
         }
         requireNotNegative(MEMTABLE_FLUSH_PERIOD, memtableFlushPeriodMillis);
+        coldStorage.requireFitting(compaction);
     }
 
     private static void requireNotNegative(String name, int value) {
@@ -369,6 +388,7 @@ public record TableOptions(
                 speculativeRetry,
                 tombstoneGc,
                 rateLimit,
+                coldStorage,
                 compactStorage);
     }
 
@@ -393,6 +413,7 @@ public record TableOptions(
                 speculativeRetry,
                 tombstoneGc,
                 rateLimit,
+                coldStorage,
                 compactStorage);
     }
 
@@ -417,6 +438,7 @@ public record TableOptions(
                 speculativeRetry,
                 tombstoneGc,
                 rateLimit,
+                coldStorage,
                 form);
     }
 }

@@ -13,7 +13,6 @@ import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompactionParams;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Converts a table's schema into its compaction settings. The options were validated by the DDL statement; this
@@ -87,13 +86,9 @@ public final class TableCompactions {
     }
 
     private static TimeWindow timeWindow(CompactionParams params, boolean allowUnsafe) {
-        String unit = orElse(params.text(CompactionParams.COMPACTION_WINDOW_UNIT), "DAYS");
-        String resolution =
-                orElse(params.text(CompactionParams.TIMESTAMP_RESOLUTION), "MICROSECONDS");
-        int size = params.integer(CompactionParams.COMPACTION_WINDOW_SIZE, 1);
         return new TimeWindow(
-                TimeUnit.valueOf(unit).toMillis(size),
-                TimeUnit.valueOf(resolution).toNanos(1),
+                params.windowMillis(),
+                params.timestampUnit().toNanos(1),
                 sizeTiered(params),
                 params.longInteger(CompactionParams.EXPIRED_CHECK_SECONDS, EXPIRED_CHECK_SECONDS),
                 allowUnsafe && params.bool(CompactionParams.UNSAFE_EXPIRATION, false));
@@ -138,9 +133,5 @@ public final class TableCompactions {
                         params.integer(CompactionParams.FANOUT_SIZE, defaults.fanout())),
                 params.bool(CompactionParams.SINGLE_SSTABLE_UPLEVEL, defaults.moves()),
                 sizeTiered(params));
-    }
-
-    private static String orElse(@Nullable String text, String otherwise) {
-        return text == null ? otherwise : text;
     }
 }

@@ -5,6 +5,7 @@ import io.helenus.engine.storage.index.IndexParts;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestEdit;
 import io.helenus.engine.storage.manifest.MissingRanges;
+import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVerifier;
 import java.io.IOException;
@@ -35,7 +36,13 @@ final class DamagedFiles {
         try {
             SSTable fresh = table.openSSTable(sstable.file());
             parts.open(fresh, fresh.file().components());
-            String damage = damage(fresh);
+            String damage;
+            try {
+                damage = damage(fresh);
+            } catch (ColdReadException e) {
+                TableStore.closeUnused(fresh);
+                throw e;
+            }
             if (damage != null) {
                 noteDamage(sstable, fresh.damage());
             }
@@ -53,6 +60,9 @@ final class DamagedFiles {
     /// As [TableStore#verify]. The SSTable is not reserved, so an index build may change its components meanwhile: only
     /// a recheck can confirm damage.
     @Nullable String verify(SSTable sstable) throws IOException {
+        if (sstable.isCold() && !sstable.isDamaged()) {
+            return verifyCold(sstable);
+        }
         String suspected = damage(sstable);
         if (suspected == null || sstable.isDamaged()) {
             return suspected;
@@ -62,6 +72,21 @@ final class DamagedFiles {
         } catch (IllegalArgumentException _) {
             return suspected
                     + " (unconfirmed: a compaction or an index build is using the SSTable)";
+        }
+    }
+
+    /// Downloads no rows. An object that is missing is reported but not marked as damage: the cause may be a wrong
+    /// `backup_location`, which healing would turn into a loss.
+    private @Nullable String verifyCold(SSTable sstable) throws IOException {
+        try {
+            new SSTableVerifier(sstable.reader()).verifyIndex();
+            files.checkColdObject(sstable.path());
+            return damagedComponent(sstable);
+        } catch (CorruptSSTableException e) {
+            sstable.noteDamage(e);
+            return e.getMessage();
+        } catch (ColdReadException e) {
+            return e.getMessage();
         }
     }
 
@@ -86,14 +111,22 @@ final class DamagedFiles {
         if (!found.isEmpty()) {
             return String.valueOf(found.getFirst());
         }
-        for (Component component : fresh.file().components()) {
-            Path path = fresh.path(component);
+        String component = damagedComponent(fresh);
+        if (component != null) {
+            return component;
+        }
+        boolean isSame = TableImport.checksum(files, fresh.path()) == fresh.file().checksum();
+        return isSame ? null : "it is intact, but not the file that the manifest names";
+    }
+
+    private @Nullable String damagedComponent(SSTable sstable) throws IOException {
+        for (Component component : sstable.file().components()) {
+            Path path = sstable.path(component);
             if (!files.exists(path) || TableImport.checksum(files, path) != component.checksum()) {
                 return path + " is not the file that the manifest names";
             }
         }
-        boolean isSame = TableImport.checksum(files, fresh.path()) == fresh.file().checksum();
-        return isSame ? null : "it is intact, but not the file that the manifest names";
+        return null;
     }
 
     /// Puts the same file, opened anew, in the place of an SSTable.

@@ -556,6 +556,11 @@ public final class ReadView implements AutoCloseable {
         return List.of(view().sstables);
     }
 
+    /// Hides all SSTables except some of [#sstables] from later reads, which then no longer show the whole table.
+    public void restrictTo(List<SSTable> some) {
+        view = view().restrictedTo(some);
+    }
+
     /// Closes all cursors and unpins. Idempotent until the view is used again.
     @Override
     public void close() {

@@ -1,12 +1,14 @@
 package io.helenus.engine.storage;
 
 import io.helenus.engine.index.VectorIndex;
+import io.helenus.engine.storage.files.ColdObject;
 import io.helenus.engine.storage.index.LoadedVectors;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.verification.Arrivals;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.model.RowKeys;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -124,6 +126,25 @@ public final class SSTable {
 
     public boolean isOpen() {
         return reader != null;
+    }
+
+    /// The object that has its data blocks; null if they are on the local disk, or it could not be opened.
+    public @Nullable ColdObject coldObject() {
+        try {
+            return reader == null ? null : table.engine().files().coldObject(path);
+        } catch (IOException _) {
+            return null; // only an SSTable that has been closed needs I/O
+        }
+    }
+
+    public boolean isCold() {
+        return coldObject() != null;
+    }
+
+    /// Its size, or that of its stub if it is cold.
+    public long localBytes() {
+        ColdObject cold = coldObject();
+        return cold == null ? file.bytes() : cold.stubBytes();
     }
 
     /// Whether it could not be opened or a read met damage in it: no compaction, and no purging of

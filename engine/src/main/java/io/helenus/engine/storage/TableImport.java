@@ -30,7 +30,7 @@ import java.util.zip.CRC32C;
 /// Takes SSTables into a table that were written elsewhere: for a snapshot that is restored, files that
 /// an operator has put into the table's directory, a backup. Each is read and checked from its first to
 /// its last byte, gets a generation of its own, and comes in by a hard link, or as a copy if it is on another
-/// file system or has to be encrypted differently. Either all files of a call come in, at once, or none; the originals are left alone.
+/// file system, is cold, or has to be encrypted differently. Either all files of a call come in, at once, or none; the originals are left alone.
 ///
 /// One thread per object; does I/O.
 public final class TableImport {
@@ -214,7 +214,7 @@ public final class TableImport {
     private SSTable take(Path source, int checksum, long generation) throws IOException {
         Path path = table.directory().resolve(generation + ".sst");
         table.drafts().add(generation);
-        if (files.needsRewrite(source) || !link(source, path)) {
+        if (files.needsRewrite(source) || files.coldObject(source) != null || !link(source, path)) {
             copy(source, path);
         }
         SSTableReader reader = SSTableReader.open(files, path, table.engine().blockCache());

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.storage.files.ColdObject;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.Manifest;
 import io.helenus.engine.storage.manifest.ManifestFile;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -140,8 +142,20 @@ public final class TableRemains {
     }
 
     private boolean isSame(Path path, ManifestFile expected) throws IOException {
-        return size(path) == expected.bytes()
-                && TableImport.checksum(files, path) == expected.checksum();
+        if (size(path) != expected.bytes()) {
+            return false;
+        }
+        // A start must not depend on the object store.
+        return files.coldObject(path) != null
+                || TableImport.checksum(files, path) == expected.checksum();
+    }
+
+    private boolean hasSameContent(Path path, Path other) throws IOException {
+        ColdObject cold = files.coldObject(path);
+        ColdObject otherCold = files.coldObject(other);
+        return cold == null && otherCold == null
+                ? TableImport.checksum(files, path) == TableImport.checksum(files, other)
+                : Objects.equals(cold, otherCold);
     }
 
     /// Looks after what a process that ended has left of a table whose manifest it had deleted. What was there
@@ -175,7 +189,7 @@ public final class TableRemains {
                     && files.exists(last)
                     && files.lastChangedMillis(path) <= files.lastModifiedMillis(last)
                     && size(copy) == size(path)
-                    && TableImport.checksum(files, copy) == TableImport.checksum(files, path)) {
+                    && hasSameContent(copy, path)) {
                 return true;
             }
         }

@@ -29,19 +29,26 @@ public final class View {
         this.memtables = memtables;
         this.sstables = sstables;
         this.runs = runs;
+    }
+
+    private View retained() {
         for (CountedMemtable memtable : memtables) {
             memtable.retain();
         }
         for (SSTable sstable : sstables) {
             sstable.retain();
         }
+        return this;
     }
 
     static View of(List<CountedMemtable> memtables, Collection<SSTable> sstables) {
         SSTable[] sorted = sstables.toArray(SSTable[]::new);
         Arrays.sort(sorted, NEWEST_DATA_FIRST);
         return new View(
-                memtables.toArray(CountedMemtable[]::new), sorted, FileRuns.of(List.of(sorted)));
+                        memtables.toArray(CountedMemtable[]::new),
+                        sorted,
+                        FileRuns.of(List.of(sorted)))
+                .retained();
     }
 
     public Memtable active() {
@@ -53,7 +60,12 @@ public final class View {
         List<CountedMemtable> all = new ArrayList<>(memtables.length + 1);
         all.add(fresh);
         all.addAll(List.of(memtables));
-        return new View(all.toArray(CountedMemtable[]::new), sstables, runs);
+        return new View(all.toArray(CountedMemtable[]::new), sstables, runs).retained();
+    }
+
+    /// Some of its SSTables, in their order, with its memtables. Holds nothing: valid while this one is pinned.
+    View restrictedTo(List<SSTable> some) {
+        return new View(memtables, some.toArray(SSTable[]::new), FileRuns.of(some));
     }
 
     public View without(

@@ -15,6 +15,7 @@ import io.helenus.engine.transfer.TransferMessages.Opened;
 import io.helenus.engine.transfer.TransferMessages.Read;
 import io.helenus.engine.transfer.TransferMessages.Selection;
 import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
@@ -122,7 +123,7 @@ final class SSTableSender {
         try {
             awaitEpoch(message.epoch());
             messenger.respond(from, message, handler.handle(from, message.payload()));
-        } catch (NotNowException e) {
+        } catch (NotNowException | ColdReadException e) {
             messenger.fail(from, message, TransferMessages.NOT_NOW, String.valueOf(e.getMessage()));
         } catch (CorruptSSTableException e) {
             environment.storage().noteDamage(e);

@@ -13,6 +13,9 @@ final class SSTableFormat {
     /// What an encrypted file starts with, if it is opened without the layer that decrypts it.
     static final long ENCRYPTED_MAGIC = 0x894843525950540AL;
 
+    /// `HELENCLD`: the stub of a cold SSTable, if it is opened without the layer that reads through it.
+    static final long STUB_MAGIC = 0x48454C454E434C44L;
+
     static final int HEADER_BYTES = 16;
     static final int HEADER_VERSION_AT = 8;
     static final int HEADER_CRC_AT = 12;

@@ -35,7 +35,15 @@ public final class SSTableReader implements AutoCloseable {
     /// @throws SSTableVersionException if a later version wrote the file
     public static SSTableReader open(SSTableFiles files, Path path, BlockCache cache)
             throws IOException {
-        BlockFile file = files.open(path);
+        try {
+            return open(files.open(path), cache);
+        } catch (CorruptFileException e) {
+            throw e.inSSTable();
+        }
+    }
+
+    /// The same for an open file, which it takes over.
+    public static SSTableReader open(BlockFile file, BlockCache cache) throws IOException {
         try {
             return read(file, cache);
         } catch (IOException | RuntimeException e) {
@@ -93,6 +101,9 @@ public final class SSTableReader implements AutoCloseable {
         byte[] header = readEnd(0, SSTableFormat.HEADER_BYTES);
         if (ByteWriter.getLong(header, 0) == SSTableFormat.ENCRYPTED_MAGIC) {
             throw new IOException(path() + " is encrypted, but no encryption key is configured");
+        }
+        if (ByteWriter.getLong(header, 0) == SSTableFormat.STUB_MAGIC) {
+            throw new IOException(path() + " is in cold storage, but backup_location is not set");
         }
         if (ByteWriter.getLong(header, 0) != SSTableFormat.MAGIC) {
             throw new CorruptSSTableException(

@@ -96,12 +96,11 @@ public final class SSTableVerifier {
     }
 
     /// Checks everything once.
+    ///
+    /// @throws ColdReadException if a block cannot be fetched, which is not damage
     public Report verify() {
         try {
-            otherFetcher.read(reader, reader.rootOffset(), reader.rootLength(), true, false);
-            byte[] bytes = otherFetcher.bytes();
-            root.view.wrap(reader, reader.rootOffset(), bytes, bytes.length);
-            root.reset(RowCursor.NO_DELETION, 0);
+            readRoot();
             List<byte[]> separators = separators(root);
             root.reset(RowCursor.NO_DELETION, 0);
             for (int i = 0; root.next(); i++) {
@@ -119,6 +118,26 @@ public final class SSTableVerifier {
         return new Report(blocks, items, damage);
     }
 
+    /// Reads everything except the data blocks, and checks its checksums.
+    ///
+    /// @throws CorruptSSTableException at the first damage
+    public void verifyIndex() {
+        readRoot();
+        while (root.next()) {
+            root.readRootEntry();
+            readFilter(root.childOffset - root.filterLength, root.filterLength);
+            pageFetcher.read(reader, root.childOffset, root.childLength, false, false);
+        }
+        reader.schemaHeader();
+    }
+
+    private void readRoot() {
+        otherFetcher.read(reader, reader.rootOffset(), reader.rootLength(), true, false);
+        byte[] bytes = otherFetcher.bytes();
+        root.view.wrap(reader, reader.rootOffset(), bytes, bytes.length);
+        root.reset(RowCursor.NO_DELETION, 0);
+    }
+
     private static List<byte[]> separators(BlockIterator index) {
         List<byte[]> separators = new ArrayList<>();
         while (index.next()) {
@@ -128,6 +147,9 @@ public final class SSTableVerifier {
     }
 
     private void add(RuntimeException e, long offset, byte[] fromKey, byte @Nullable [] toKey) {
+        if (e instanceof ColdReadException) {
+            throw e;
+        }
         long at = e instanceof CorruptSSTableException corrupt ? corrupt.offset() : offset;
         damage.add(new Damage(at, String.valueOf(e.getMessage()), fromKey, toKey));
         knowsLast = false;

@@ -1,5 +1,7 @@
 package io.helenus.tools.keys;
 
+import io.helenus.engine.cold.files.ChunkSource;
+import io.helenus.engine.cold.files.ColdFiles;
 import io.helenus.engine.encryption.EncryptedStorageFiles;
 import io.helenus.engine.encryption.EncryptionOptions;
 import io.helenus.engine.encryption.KeySource;
@@ -35,6 +37,14 @@ public record KeyArguments(List<Path> keyFiles, Optional<String> keyCommand) {
 
     /// A file system that reads with all keys, and writes with the first; in plain text if there is none.
     public StorageFiles files() throws IOException {
-        return new EncryptedStorageFiles(new NioStorageFiles(), keyring(), new SecureRandom());
+        return new EncryptedStorageFiles(storedFiles(), keyring(), new SecureRandom());
+    }
+
+    /// A file system without decryption. Of a cold SSTable it reads everything except the rows.
+    public static StorageFiles storedFiles() {
+        return new ColdFiles(
+                new NioStorageFiles(),
+                ChunkSource.unavailable(
+                        "download that object from backup_location and use it in place of this file"));
     }
 }

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// Commands that verify, rewrite and locate SSTables.
+/// Commands that verify, rewrite and locate SSTables, and move them to cold storage.
 final class SSTableCommands {
     private SSTableCommands() {}
 
@@ -200,6 +200,84 @@ final class SSTableCommands {
                 }
                 out.println();
             }
+        }
+    }
+
+    private static void printColdStatus(Json.Members answer, PrintWriter out) {
+        List<Json.Members> tables = answer.objects("tables");
+        if (tables.isEmpty()) {
+            out.println("No table uses cold_storage");
+        }
+        for (Json.Members table : tables) {
+            Json.Members counts = table.object("sstables");
+            String after = table.text("after");
+            out.println(
+                    "%s.%s (%s): %s on the local disk, %s in the object store"
+                            .formatted(
+                                    table.text("keyspace"),
+                                    table.text("table"),
+                                    after.isEmpty() ? "off" : "after " + after,
+                                    Sizes.text(table.whole("local_bytes")),
+                                    Sizes.text(table.whole("cold_bytes"))));
+            out.print(
+                    "  SSTables: %d hot, %d cold"
+                            .formatted(counts.whole("hot"), counts.whole("cold")));
+            for (String step : List.of("repair", "compaction", "upload", "recall")) {
+                long waiting = counts.whole("awaiting_" + step);
+                if (waiting > 0) {
+                    out.print(", %d awaiting %s".formatted(waiting, step));
+                }
+            }
+            out.println();
+        }
+        if (!tables.isEmpty() && !answer.bool("has_backup_location")) {
+            out.println("backup_location is not set on this node, so no SSTable moves");
+        }
+        answer.texts("errors").forEach(error -> out.println("Failed: " + error));
+    }
+
+    /// `coldstatus`
+    @Command(
+            name = "coldstatus",
+            description = "Show which SSTables are in cold storage, and what the others wait for.")
+    static final class ColdStatus extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get("/v1/cold-storage");
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            printColdStatus(answer, out);
+        }
+    }
+
+    /// `movecold`
+    @Command(
+            name = "movecold",
+            description =
+                    "Move the SSTables that are due to or from cold storage now, and release unused"
+                            + " objects.")
+    static final class MoveCold extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/cold-storage/move", Json.object());
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            out.println(
+                    "Moved %d SSTables, recalled %d, released %d objects"
+                            .formatted(
+                                    answer.whole("moved"),
+                                    answer.whole("recalled"),
+                                    answer.whole("released")));
+            printColdStatus(answer, out);
+        }
+
+        @Override
+        int exitCode(Json.Members answer) {
+            return answer.texts("errors").isEmpty() ? 0 : 1;
         }
     }
 }

@@ -5,11 +5,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /// Computes the name and size of an object from its bytes.
-final class ContentHash {
+public final class ContentHash {
     private final MessageDigest digest;
     private long bytes;
 
-    ContentHash() {
+    public ContentHash() {
         try {
             digest = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
@@ -17,7 +17,7 @@ final class ContentHash {
         }
     }
 
-    void update(byte[] array, int offset, int length) {
+    public void update(byte[] array, int offset, int length) {
         digest.update(array, offset, length);
         bytes += length;
     }
@@ -26,7 +26,7 @@ final class ContentHash {
         return bytes;
     }
 
-    StoredObject finish() {
+    public StoredObject finish() {
         return new StoredObject(HexFormat.of().formatHex(digest.digest()), bytes);
     }
 }

@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.helenus.engine.objectstore.ObjectStore;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.files.ColdObject;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
@@ -71,6 +72,13 @@ public final class SSTableUploader {
         return identify(file, null, listener);
     }
 
+    /// The same for a pinned SSTable.
+    ///
+    /// @throws IOException also if the file does not match the checksum in its table's manifest
+    public StoredObject identify(SSTable sstable, TransferListener listener) throws IOException {
+        return identify(sstable.path(), sstable, listener);
+    }
+
     /// Uploads an [identified][#identify] file, unless the store has it intact. The caller has
     /// [referenced][SSTableObjects#reference] the object.
     public void upload(StoredObject object, Path file, TransferListener listener)
@@ -98,6 +106,10 @@ public final class SSTableUploader {
     /// @param sstable whose checksum the file must have; null if it is unknown
     private StoredObject identify(Path path, @Nullable SSTable sstable, TransferListener listener)
             throws IOException {
+        ColdObject cold = rawFiles.coldObject(path);
+        if (cold != null) {
+            return new StoredObject(cold.sha256(), cold.bytes());
+        }
         FileVersion version = version(path);
         Hashed known = hashes.getIfPresent(version);
         if (known != null && (known.isChecked() || sstable == null)) {

@@ -35,7 +35,7 @@ final class TableSource implements MetricSource {
     }
 
     static long diskBytes(TableStore table) {
-        return table.sstables().stream().mapToLong(sstable -> sstable.file().bytes()).sum();
+        return table.sstables().stream().mapToLong(SSTable::localBytes).sum();
     }
 
     private static MetricFamily gauge(MetricSnapshot out, String name, String help) {
@@ -60,7 +60,7 @@ final class TableSource implements MetricSource {
 
     private static void sizes(MetricSnapshot out, TableStore table, String[] labels) {
         List<SSTable> sstables = table.sstables();
-        gauge(out, "helenus_table_disk_bytes", "Size of the live SSTables.")
+        gauge(out, "helenus_table_disk_bytes", "Size of the live SSTables on the local disk.")
                 .add(diskBytes(table), labels);
         gauge(out, "helenus_table_memtable_bytes", "Size of the memtables.")
                 .add(table.memtableBytes(), labels);

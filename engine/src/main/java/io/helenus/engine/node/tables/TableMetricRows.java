@@ -74,7 +74,7 @@ public record TableMetricRows(TableStore store, NodeMetrics metrics) implements 
         List<SSTable> files = store.sstables();
         long bytes =
                 switch (of) {
-                    case DISK_USAGE -> files.stream().mapToLong(file -> file.file().bytes()).sum();
+                    case DISK_USAGE -> files.stream().mapToLong(SSTable::localBytes).sum();
                     case MAX_SSTABLE_SIZE ->
                             files.stream().mapToLong(file -> file.file().bytes()).max().orElse(0);
                     case MAX_PARTITION_SIZE ->

@@ -62,6 +62,7 @@ final class PageScanner {
     private final RowView rowView = new RowView();
     private final ByteWriter purged = new ByteWriter();
     private final ByteWriter row = new ByteWriter(); // the key of the current row
+    private long horizon;
     private int rowLeaf = NONE;
     private int deletionLeaf = NONE;
     private long deletionTimestamp = RowCursor.NO_DELETION;
@@ -84,8 +85,10 @@ final class PageScanner {
     }
 
     /// @param ranges ascending
+    /// @param excludedUpTo entries without a later timestamp are left out; [Long#MIN_VALUE] for none
     /// @return the bound at which the page ends; empty if it covers all ranges
-    byte[] scan(ReadView view, List<KeyRange> ranges) {
+    byte[] scan(ReadView view, List<KeyRange> ranges, long excludedUpTo) {
+        horizon = excludedUpTo;
         for (KeyRange range : ranges) {
             try (RowCursor cursor =
                     view.cursor(
@@ -209,6 +212,9 @@ final class PageScanner {
                 && RowReconciler.saysNothing(rowView.wrap(value, offset, length))) {
             return;
         }
+        if (horizon != Long.MIN_VALUE && newestTimestamp(kind, value, offset, length) <= horizon) {
+            return;
+        }
         if (rowLeaf == NONE) {
             rowLeaf = addLeaf(row.array(), 0, row.length());
         }
@@ -222,6 +228,21 @@ final class PageScanner {
         tree.setHash(rowLeaf, hasher.ofValue(hash, value, offset, length));
     }
 
+    private long newestTimestamp(Kind kind, byte[] value, int offset, int length) {
+        if (kind != Kind.ROW) {
+            return element.wrap(value, offset, length).timestamp();
+        }
+        rowView.wrap(value, offset, length);
+        long newest = rowView.hasLiveness() ? rowView.timestamp() : Long.MIN_VALUE;
+        if (rowView.hasDeletion()) {
+            newest = Math.max(newest, rowView.deletionTimestamp());
+        }
+        while (rowView.nextCell()) {
+            newest = Math.max(newest, rowView.cell().timestamp());
+        }
+        return newest;
+    }
+
     private int addLeaf(byte[] key, int offset, int length) {
         return tree.add(key, offset, length, EntryHash.ofBytes(seed, key, offset, length));
     }
@@ -229,7 +250,9 @@ final class PageScanner {
     /// Ends the current range tombstone at a bound and begins the next one, unless the two are the same.
     private void changeDeletion(byte[] key, int offset, int length, long timestamp, int time) {
         boolean isKept =
-                timestamp != RowCursor.NO_DELETION && !rules.mayPurge(timestamp, time, key, offset);
+                timestamp != RowCursor.NO_DELETION
+                        && timestamp > horizon
+                        && !rules.mayPurge(timestamp, time, key, offset);
         if (deletionLeaf != NONE) {
             if (isKept && timestamp == deletionTimestamp && time == deletionTime) {
                 return;

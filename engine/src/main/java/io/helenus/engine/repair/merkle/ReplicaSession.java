@@ -1,11 +1,13 @@
 package io.helenus.engine.repair.merkle;
 
+import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.repair.ReplicaSyncException;
 import io.helenus.engine.repair.ReplicaSyncException.Reason;
 import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.replica.protocol.KeyRange;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.SSTable;
@@ -25,6 +27,7 @@ import java.util.Objects;
 import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// One replica's side of a repair session (protocol: see the package). Blocks; one request at a time.
 final class ReplicaSession {
@@ -39,6 +42,7 @@ final class ReplicaSession {
     private final TableVerification.Mark mark;
     private final RowTree tree = new RowTree();
     private final boolean isFull;
+    private final boolean excludesCold;
 
     /// Reads an `OPEN` request, flushes if it asks for that, and takes the mark.
     ReplicaSession(RepairServer server, long id, ByteBuffer in) throws ReplicaSyncException {
@@ -58,7 +62,9 @@ final class ReplicaSession {
         for (int left = Wire.count(in); left > 0; left--) {
             ranges.add(new ReplicatedRange(in.getLong(), in.getLong(), replicas, false));
         }
-        isFull = in.get() != 0;
+        int flags = in.get();
+        isFull = (flags & Wire.READS_ALL) != 0;
+        excludesCold = (flags & Wire.EXCLUDES_COLD) != 0;
         if (table.flusher().hasMemtableOlderThan(in.getLong())) {
             await(table.flush(), "flush");
         }
@@ -96,7 +102,7 @@ final class ReplicaSession {
     void describe(ByteWriter out) {
         List<VerifiedRange> verified = table.verification().of(ranges);
         long fingerprint = fingerprint(verified);
-        ChangedTokens search = new ChangedTokens(table, CHANGED_TOKENS_MAX);
+        ChangedTokens search = new ChangedTokens(table, CHANGED_TOKENS_MAX, excludesCold);
         SortedSet<Long> changed = isFull || fingerprint == 0 ? null : search.find(verified);
         out.writeLong(environment.nowMillis() / 1_000).writeLong(table.nanosSinceTruncation());
         out.writeLong(fingerprint).writeLong(search.bytesRead()).writeByte(changed == null ? 0 : 1);
@@ -153,11 +159,24 @@ final class ReplicaSession {
         byte[] end;
         try (ReadContext context = environment.storage().newReadContext();
                 ReadView view = table.read(context)) {
-            end = scanner.scan(view, keys);
+            end = scanner.scan(view, keys, excludeCold(view, rules.nowSeconds()));
         }
         server.throttle().charge(scanner.bytesUnthrottled());
         out.writeLong(tree.rootHash()).writeLong(scanner.bytesRead());
         Wire.writeKey(end, out);
+    }
+
+    /// @return as [ColdExclusion#apply]
+    private long excludeCold(ReadView view, long nowSeconds) {
+        ClusterState state = environment.topology().state();
+        TableSchema schema = state == null ? null : state.schema().table(table.name().id());
+        if (!excludesCold || schema == null) {
+            return Long.MIN_VALUE;
+        }
+        return ColdExclusion.apply(
+                view,
+                schema.options().coldHorizon(TimeUnit.SECONDS.toMillis(nowSeconds)),
+                table.verification().purgeLimits(ranges));
     }
 
     void children(ByteBuffer in, ByteWriter out) {

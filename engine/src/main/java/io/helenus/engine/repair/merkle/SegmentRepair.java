@@ -43,10 +43,15 @@ public final class SegmentRepair {
     ///
     /// @param isFull whether to read all rows, not only the changed ones
     /// @param isPreview whether to count the differences and change nothing
+    /// @param isAutomatic whether no operator has asked for the repair, so that it must not download cold SSTables
     /// @param flushAgeNanos replicas flush memtables older than this, since only SSTables can be verified
     /// @param bytesPerSecond that each replica reads; 0 for its own limit alone
     public record Mode(
-            boolean isFull, boolean isPreview, long flushAgeNanos, long bytesPerSecond) {}
+            boolean isFull,
+            boolean isPreview,
+            boolean isAutomatic,
+            long flushAgeNanos,
+            long bytesPerSecond) {}
 
     /// A replica's response to `SCAN`.
     private static final class Scan {
@@ -172,7 +177,11 @@ public final class SegmentRepair {
         hostIds.forEach(host -> Wire.writeUuid(host, request));
         request.writeVarint(segment.ranges().size());
         segment.ranges().forEach(range -> request.writeLong(range.left()).writeLong(range.right()));
-        request.writeByte(mode.isFull() ? 1 : 0).writeLong(mode.flushAgeNanos());
+        // The option needs feature level 4, so every replica knows its flag.
+        boolean excludesCold =
+                mode.isAutomatic() && segment.table().options().coldStorage().isSet();
+        int flags = (mode.isFull() ? Wire.READS_ALL : 0) | (excludesCold ? Wire.EXCLUDES_COLD : 0);
+        request.writeByte(flags).writeLong(mode.flushAgeNanos());
         SortedSet<Long> truncations = new TreeSet<>();
         Set<Long> fingerprints = new HashSet<>();
         SortedSet<Long> changed = new TreeSet<>();

@@ -15,6 +15,10 @@ final class Wire {
     static final int COMMIT = 5;
     static final int CLOSE = 6;
 
+    // Flags of OPEN.
+    static final int READS_ALL = 1;
+    static final int EXCLUDES_COLD = 2;
+
     // The argument of COMMIT.
     static final int UNCHANGED = 0;
     static final int INCREMENTAL = 1;

@@ -39,6 +39,15 @@
 /// their key, so the tree is balanced for any partition size. A node has four children, and its hash is the sum of its
 /// leaves. The root is node 1, and the children of node n are 4n to 4n + 3.
 ///
+/// # Cold storage
+///
+/// An automatic repair of a table with `cold_storage` must not download it. Each replica scans only some of its data
+/// (`ColdExclusion`), but always all local SSTables that are unverified. Equal hashes therefore still prove that the
+/// others have that data, and a spurious difference only costs a step 4, which reads the rows from all SSTables.
+///
+/// To avoid spurious differences, all replicas cut at the same timestamp, the option's horizon, and not at the bounds of
+/// their SSTables. A replica with an unverified SSTable that reaches below the horizon cuts only at those bounds.
+///
 /// # Messages
 ///
 /// The verb is `REPAIR`, from internode version 4. A request begins with the operation (u8) and the session id (i64),
@@ -46,7 +55,7 @@
 ///
 /// | operation | request | response |
 /// |---|---|---|
-/// | 0 `OPEN` | table id; list of host ids; list of (left, right: i64); u8 full; i64 age in ns from which a memtable is flushed | i64 each: clock in seconds, ns since the last truncation, fingerprint of the last verification or 0, bytes read; u8 1 if a list of changed tokens (i64) follows |
+/// | 0 `OPEN` | table id; list of host ids; list of (left, right: i64); u8 flags: 1 full, 2 without cold data (from feature level 4); i64 age in ns from which a memtable is flushed | i64 each: clock in seconds, ns since the last truncation, fingerprint of the last verification or 0, bytes read; u8 1 if a list of changed tokens (i64) follows |
 /// | 1 `SCAN` | i64 each: now in seconds, `gc_grace_seconds`, bytes per second or 0; u8 1 from the coordinator to itself; list of (start key, end key) | i64 root hash, i64 bytes read, key at which the page ends (empty if it is complete) |
 /// | 2 `CHILDREN` | list of nodes (`n`) | for each the hashes of its first three children (i64); the fourth follows from the sum |
 /// | 3 `ROWS` | list of (node, list of the coordinator's leaf hashes: i64) | for each a list of the indexes (`n`) of the hashes that the replica lacks, and a list of its other leaves (key; end key, empty for a row) |

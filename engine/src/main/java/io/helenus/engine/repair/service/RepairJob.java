@@ -259,7 +259,11 @@ final class RepairJob {
                             : Long.MAX_VALUE;
             SegmentRepair.Mode mode =
                     new SegmentRepair.Mode(
-                            isFull, request.isPreview(), flushAge, plan.bytesPerSecond());
+                            isFull,
+                            request.isPreview(),
+                            request.trigger() != Trigger.OPERATOR,
+                            flushAge,
+                            plan.bytesPerSecond());
             SegmentRepair repair =
                     new SegmentRepair(server, segment, mode, counters, () -> isCancelled);
             try {

@@ -9,6 +9,7 @@ import io.helenus.engine.repair.merkle.Segment;
 import io.helenus.engine.repair.service.RepairRequest.Trigger;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.ReplicatedRange;
 import io.helenus.engine.storage.verification.VerifiedRange;
@@ -32,6 +33,9 @@ final class RepairSchedule {
 
     /// Unverified ranges wait at most this long: the table is new or its replicas have just changed.
     private static final long UNVERIFIED_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+    /// The longest wait of a range with an unverified SSTable that is old enough for cold storage.
+    private static final long COLD_MILLIS = TimeUnit.SECONDS.toMillis(20);
 
     private static final long BYTES_PER_SECOND_MIN = 4 << 20;
 
@@ -166,6 +170,7 @@ final class RepairSchedule {
         }
         long now = environment.nowMillis();
         boolean hasUnverified = false;
+        List<SSTable> old = awaitingColdStorage(table, store, now);
         for (ReplicatedRange range : environment.topology().sharedRanges(table.keyspace())) {
             for (VerifiedRange part : store.verification().of(List.of(range))) {
                 if (!part.isVerified()
@@ -174,17 +179,31 @@ final class RepairSchedule {
                     state.unverifiedSinceMillis = now;
                 }
                 hasUnverified |= !part.isVerified();
-                consider(due, range, part, now);
+                consider(due, range, part, now, old.stream().anyMatch(part::lacks));
             }
         }
         state.unverifiedSinceMillis = hasUnverified ? state.unverifiedSinceMillis : 0;
         return due;
     }
 
-    private void consider(Due due, ReplicatedRange range, VerifiedRange part, long now) {
+    /// The local SSTables that are old enough for cold storage. They move once they are verified.
+    private List<SSTable> awaitingColdStorage(TableSchema table, TableStore store, long now) {
+        if (!table.options().coldStorage().isSet()) {
+            return List.of();
+        }
+        waitMillis = Math.min(waitMillis, COLD_MILLIS);
+        long horizon = table.options().coldHorizon(now);
+        return store.sstables().stream()
+                .filter(file -> file.file().maxTimestamp() <= horizon && !file.isCold())
+                .toList();
+    }
+
+    private void consider(
+            Due due, ReplicatedRange range, VerifiedRange part, long now, boolean holdsBackMove) {
         long interval = intervalMillis(due.table);
         int rank = range.replicas().indexOf(environment.topology().self());
         long delay = part.isVerified() ? interval / 2 : Math.min(interval / 2, UNVERIFIED_MILLIS);
+        delay = holdsBackMove ? Math.min(delay, COLD_MILLIS) : delay;
         long since = part.isVerified() ? part.verifiedAtMillis() : due.state.unverifiedSinceMillis;
         // A time in the future means that the clock was set back.
         long lateMillis =

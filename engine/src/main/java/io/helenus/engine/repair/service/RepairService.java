@@ -92,7 +92,8 @@ public final class RepairService {
                                         new ReplicatedRange(
                                                 range.left(), range.right(), nodes, true))
                                 .toList());
-        SegmentRepair.Mode everything = new SegmentRepair.Mode(true, false, Long.MAX_VALUE, 0);
+        SegmentRepair.Mode everything =
+                new SegmentRepair.Mode(true, false, false, Long.MAX_VALUE, 0);
         new SegmentRepair(server, segment, everything, new RepairCounters(), () -> isClosed)
                 .pull(pace);
     }

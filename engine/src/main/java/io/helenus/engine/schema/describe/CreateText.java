@@ -10,6 +10,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.ColdStorageOption;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.TombstoneGc;
 import io.helenus.engine.types.UserType;
@@ -233,6 +234,9 @@ final class CreateText {
         }
         if (options.rateLimit().isSet()) { // likewise
             all.add(PartitionRateLimit.OPTION + " = " + literal(options.rateLimit().asMap()));
+        }
+        if (options.coldStorage().isSet()) { // likewise
+            all.add(ColdStorageOption.OPTION + " = " + literal(options.coldStorage().asMap()));
         }
         return all;
     }

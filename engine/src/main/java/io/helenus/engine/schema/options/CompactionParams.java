@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Table option `compaction`: the strategy and its validated options, as text. The option names are defined here,
@@ -142,6 +143,17 @@ public record CompactionParams(Strategy strategy, SortedMap<String, String> opti
 
     public boolean isEnabled() {
         return bool(ENABLED, true);
+    }
+
+    /// The length of a window of `TimeWindowCompactionStrategy`.
+    public long windowMillis() {
+        TimeUnit unit = TimeUnit.valueOf(options.getOrDefault(COMPACTION_WINDOW_UNIT, "DAYS"));
+        return unit.toMillis(integer(COMPACTION_WINDOW_SIZE, 1));
+    }
+
+    /// The unit in which that strategy reads write timestamps.
+    public TimeUnit timestampUnit() {
+        return TimeUnit.valueOf(options.getOrDefault(TIMESTAMP_RESOLUTION, "MICROSECONDS"));
     }
 
     public int minThreshold() {

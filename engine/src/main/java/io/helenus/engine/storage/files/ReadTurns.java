@@ -5,16 +5,21 @@ import io.helenus.sstable.file.ReadBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /// Has virtual threads read from the disk in turns, so many at a time. Platform threads need none: there are only as
 /// many as may read. Without this, each read of a virtual thread that waits would make the JVM start one more thread.
-///
-/// @param turns for each read by itself: whoever has one waits for nothing but the disk
-public record ReadTurns(StorageFiles files, Semaphore turns) implements StorageFiles {
+public final class ReadTurns extends ForwardingFiles {
+    /// For each read by itself: a thread that holds one waits for nothing but the disk.
+    private final Semaphore turns;
+
+    private ReadTurns(StorageFiles files, int readsMax) {
+        super(files);
+        turns = new Semaphore(readsMax);
+    }
+
     public static ReadTurns of(StorageFiles files, int readsMax) {
-        return new ReadTurns(files, new Semaphore(readsMax));
+        return new ReadTurns(files, readsMax);
     }
 
     @Override
@@ -65,85 +70,5 @@ public record ReadTurns(StorageFiles files, Semaphore turns) implements StorageF
         public void close() throws IOException {
             file.close();
         }
-    }
-
-    @Override
-    public BlockFile create(Path path) throws IOException {
-        return files.create(path);
-    }
-
-    @Override
-    public BlockFile openToAppend(Path path) throws IOException {
-        return files.openToAppend(path);
-    }
-
-    @Override
-    public List<Path> list(Path directory) throws IOException {
-        return files.list(directory);
-    }
-
-    @Override
-    public boolean exists(Path path) throws IOException {
-        return files.exists(path);
-    }
-
-    @Override
-    public boolean isDirectory(Path path) throws IOException {
-        return files.isDirectory(path);
-    }
-
-    @Override
-    public long lastModifiedMillis(Path path) throws IOException {
-        return files.lastModifiedMillis(path);
-    }
-
-    @Override
-    public long lastChangedMillis(Path path) throws IOException {
-        return files.lastChangedMillis(path);
-    }
-
-    @Override
-    public long storedBytes(Path path) throws IOException {
-        return files.storedBytes(path);
-    }
-
-    @Override
-    public Object identity(Path path) throws IOException {
-        return files.identity(path);
-    }
-
-    @Override
-    public boolean needsRewrite(Path path) throws IOException {
-        return files.needsRewrite(path);
-    }
-
-    @Override
-    public long usableBytes(Path directory) throws IOException {
-        return files.usableBytes(directory);
-    }
-
-    @Override
-    public void createDirectories(Path directory) throws IOException {
-        files.createDirectories(directory);
-    }
-
-    @Override
-    public void move(Path from, Path to) throws IOException {
-        files.move(from, to);
-    }
-
-    @Override
-    public void link(Path existing, Path link) throws IOException {
-        files.link(existing, link);
-    }
-
-    @Override
-    public void delete(Path path) throws IOException {
-        files.delete(path);
-    }
-
-    @Override
-    public void forceDirectory(Path directory) throws IOException {
-        files.forceDirectory(directory);
     }
 }

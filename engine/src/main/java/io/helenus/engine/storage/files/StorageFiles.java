@@ -5,6 +5,7 @@ import io.helenus.sstable.file.SSTableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// All that storage needs of a file system; the seam at which tests let a disk fail or crash.
 public interface StorageFiles extends SSTableFiles {
@@ -44,6 +45,16 @@ public interface StorageFiles extends SSTableFiles {
     default boolean needsRewrite(Path path) throws IOException {
         return false;
     }
+
+    /// The object of an SSTable that is in cold storage; null for any other file. Does no I/O if the SSTable is open.
+    default @Nullable ColdObject coldObject(Path path) throws IOException {
+        return null;
+    }
+
+    /// Asks the store whether it has the object of a cold SSTable, without downloading it.
+    ///
+    /// @throws io.helenus.sstable.file.ColdReadException if it has not, or cannot be asked
+    default void checkColdObject(Path path) throws IOException {}
 
     /// Bytes that can still be written where a directory lies.
     long usableBytes(Path directory) throws IOException;

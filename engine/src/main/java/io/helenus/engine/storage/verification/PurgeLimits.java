@@ -48,6 +48,11 @@ public final class PurgeLimits {
         return lowest;
     }
 
+    /// Whether repair has verified all of an SSTable.
+    public boolean isVerified(SSTable file) {
+        return ranges.stream().noneMatch(range -> range.lacks(file));
+    }
+
     private long limit(SSTable file, int range) {
         return file.arrivals().earliestSecondsAfter(ranges.get(range).mark());
     }

@@ -1,5 +1,6 @@
 package io.helenus.engine.storage.verification;
 
+import io.helenus.engine.storage.SSTable;
 import java.util.List;
 import java.util.UUID;
 
@@ -28,6 +29,11 @@ public record VerifiedRange(
 
     public boolean isVerified() {
         return mark != NO_MARK;
+    }
+
+    /// Whether an SSTable has data in this range that the verification does not cover.
+    public boolean lacks(SSTable sstable) {
+        return sstable.arrivals().hasAnyAfter(mark) && ChangedTokens.overlaps(sstable, left, right);
     }
 
     VerifiedRange part(long from, long to) {

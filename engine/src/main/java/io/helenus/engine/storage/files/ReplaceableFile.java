@@ -1,4 +1,4 @@
-package io.helenus.engine.encryption;
+package io.helenus.engine.storage.files;
 
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.ReadBuffer;
@@ -9,27 +9,27 @@ import java.util.concurrent.locks.StampedLock;
 import java.util.function.Consumer;
 
 /// An open file whose stored bytes can be exchanged for others with the same content. A reader that kept the
-/// old file open would keep it on the disk, in plain text or under a retired key. Any number of threads.
-final class ReplaceableFile implements ReadOnlyFile {
+/// old file open would keep it on the disk: in plain text, under a retired key, or beside its cold copy. Any number of threads.
+public final class ReplaceableFile implements ReadOnlyFile {
     private final Path path;
     private final Consumer<ReplaceableFile> onClose;
     private final StampedLock lock = new StampedLock();
     private volatile BlockFile content;
     private boolean closed; // guarded by the lock
 
-    ReplaceableFile(Path path, BlockFile content, Consumer<ReplaceableFile> onClose) {
+    public ReplaceableFile(Path path, BlockFile content, Consumer<ReplaceableFile> onClose) {
         this.path = path;
         this.content = content;
         this.onClose = onClose;
     }
 
     /// Waits for running reads, and blocks new ones until [#resume].
-    void suspend() {
+    public void suspend() {
         lock.asWriteLock().lock();
     }
 
     /// Takes over another file. Only while it is suspended.
-    void replace(BlockFile other) throws IOException {
+    public void replace(BlockFile other) throws IOException {
         BlockFile unused = other;
         if (!closed) {
             unused = content;
@@ -38,7 +38,7 @@ final class ReplaceableFile implements ReadOnlyFile {
         unused.close();
     }
 
-    void resume() {
+    public void resume() {
         lock.asWriteLock().unlock();
     }
 
