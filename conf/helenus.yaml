@@ -477,3 +477,9 @@
 # The object store for backups, point-in-time restore and cold storage (tools/BACKUP.md), the same on all nodes:
 # file:///path or s3://bucket/prefix. tools/OBJECT_STORES.md describes endpoints and credentials.
 # backup_location: ""
+
+# The cluster takes a backup in each backup_interval, such as 1d; 0s for none. Scheduled backups are deleted after
+# backup_retention, except the latest; 0s keeps them. backup_throughput limits each node's uploads; 0 for no limit.
+# backup_interval: 0s
+# backup_retention: 7d
+# backup_throughput: 64MiB/s

@@ -258,6 +258,7 @@ public final class Settings {
                     tokens == 0 || tokens == wanted,
                     "initial_token has %d tokens, must have as many as num_tokens says, %d"
                             .formatted(tokens, wanted));
+            Setting.BACKUP.check(values, problems);
         }
 
         private void atMost(Setting<Long> smaller, Setting<Long> larger) {
@@ -484,6 +485,21 @@ public final class Settings {
     /// The object store for backups, the archive and cold storage.
     public Optional<StoreLocation> backupLocation() {
         return values.get(Setting.BACKUP.location);
+    }
+
+    /// The time between scheduled backups; zero for no schedule.
+    public Duration backupInterval() {
+        return values.get(Setting.BACKUP.interval);
+    }
+
+    /// How long scheduled backups are kept; zero for ever.
+    public Duration backupRetention() {
+        return values.get(Setting.BACKUP.retention);
+    }
+
+    /// The limit on a node's uploads for backups; 0 for none.
+    public long backupBytesPerSecond() {
+        return values.get(Setting.BACKUP.throughput);
     }
 
     /// `audit_logging_options`.

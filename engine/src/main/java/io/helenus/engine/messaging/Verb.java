@@ -50,6 +50,8 @@ public enum Verb {
     REPAIR_REQUEST(51, false, Duration.ofSeconds(10)),
     /// Since version 4: a node's statistics; see [io.helenus.engine.console].
     ADMIN_READ(90, false, Duration.ofSeconds(10)),
+    /// Since version 5: starts and polls a node's part of a backup; see [io.helenus.engine.backup].
+    BACKUP(115, false, Duration.ofSeconds(10)),
     /// Since version 4: the usage of per-partition rate limits; one-way, see [io.helenus.engine.ratelimit].
     PARTITION_USAGE(80, false, Duration.ofSeconds(5)),
     /// Since version 4: what a node has admitted under quotas; one-way, see [io.helenus.engine.fairness].

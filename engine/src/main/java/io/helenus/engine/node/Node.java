@@ -36,6 +36,7 @@ import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.monitoring.MetricsRoute;
 import io.helenus.engine.monitoring.Readiness;
 import io.helenus.engine.monitoring.sources.NodeSources;
+import io.helenus.engine.node.backup.BackupWiring;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.tables.IndexTableSource;
 import io.helenus.engine.node.tables.MetricRows;
@@ -117,6 +118,7 @@ public final class Node implements AutoCloseable {
     private volatile @Nullable ClientService clients;
     private @Nullable NodeAccess access;
     private @Nullable NodeAdmin admin;
+    private @Nullable BackupWiring backups;
     private @Nullable NodeMetadata metadata;
     private volatile @Nullable RepairService repairs;
 
@@ -256,8 +258,7 @@ public final class Node implements AutoCloseable {
         upkeep.begin(engine, compacting, opened.guard(), () -> opened.timestamps().save(queries));
         parts.add("agreement", agreed::end);
         NodeRepair repairing = newRepair(opened, coordinator);
-        NodeAdmin server = parts.add("administration", new NodeAdmin());
-        admin = server;
+        NodeAdmin server = newAdmin(opened);
         boolean alone = startInternode(opened, placed, handoff, coordinator, viewBuilds);
         upkeep.finishBatches(coordinator);
         startViewBuilds(opened, coordinator, viewBuilds, checks);
@@ -296,6 +297,21 @@ public final class Node implements AutoCloseable {
         parts.moveLast(server);
     }
 
+    private NodeAdmin newAdmin(OpenedNode opened) {
+        backups =
+                parts.add(
+                        "backups",
+                        new BackupWiring(
+                                files.location(),
+                                opened.agreed().service(),
+                                opened.stored().engine(),
+                                peers::isUp,
+                                NodeThreads.timer(opened.threads().ticks())));
+        NodeAdmin server = parts.add("administration", new NodeAdmin());
+        admin = server;
+        return server;
+    }
+
     private void monitor(
             OpenedNode opened,
             AdminService control,
@@ -305,6 +321,7 @@ public final class Node implements AutoCloseable {
             Coordinator coordinator) {
         StorageEngine engine = opened.stored().engine();
         metrics.registry().register(opened.events());
+        Objects.requireNonNull(backups).start(metrics.registry());
         metrics.registry().register(opened.scheduler()::collect);
         monitoring.attach(
                 new NodeSources.Components(
@@ -606,7 +623,10 @@ public final class Node implements AutoCloseable {
                 identity,
                 clockGuard::systemMicros,
                 List.of(peerFacts, clusterEvents, placed, handoff),
-                Objects.requireNonNull(admin)::connect);
+                messages -> {
+                    Objects.requireNonNull(admin).connect(messages);
+                    Objects.requireNonNull(backups).connect(messages);
+                });
         return !agreed.hasOthers();
     }
 
@@ -701,6 +721,7 @@ public final class Node implements AutoCloseable {
                                 () -> wallMicros.getAsLong() / 1_000),
                         NodeEncryption.routes(files, options, engine),
                         access().routes(),
+                        Objects.requireNonNull(backups).routes(),
                         new MetricsRoute(metrics.registry()).routes(),
                         SlowQueryRoutes.of(metrics.slowQueries()),
                         new GuardrailRoutes(guardrails, GuardrailSettings::parse).routes(),

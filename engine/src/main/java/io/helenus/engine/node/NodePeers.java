@@ -171,7 +171,7 @@ final class NodePeers {
         return moves == null ? null : moves.fetcher();
     }
 
-    private boolean isUp(Endpoint other) {
+    boolean isUp(Endpoint other) {
         NodeInternode others = internode;
         return others != null && others.isUp(other);
     }

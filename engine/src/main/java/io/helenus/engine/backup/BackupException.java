@@ -1,0 +1,23 @@
+package io.helenus.engine.backup;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+
+/// A backup operation cannot be done; the message tells the operator why.
+public final class BackupException extends IOException {
+    public BackupException(String message) {
+        super(message);
+    }
+
+    public BackupException(String message, Throwable cause) {
+        super(message, cause);
+    }
+
+    /// The text of any failure for an operator.
+    static String describe(Throwable failure) {
+        String message = failure.getMessage();
+        return message == null || failure instanceof FileSystemException
+                ? failure.toString()
+                : message;
+    }
+}

@@ -1,0 +1,178 @@
+package io.helenus.engine.backup;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.error.Callbacks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes one backup per interval, and deletes the scheduled backups whose retention has ended.
+///
+/// Every node ticks, and the live node with the lowest host id acts. A backup is named after its cluster and the start
+/// of its interval, so another node that takes over resumes it, or finds it complete.
+public final class BackupSchedule {
+    private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
+
+    /// A node that has just started considers the others down.
+    private static final Duration START_DELAY = Duration.ofMinutes(1);
+
+    private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
+    private static final int CLUSTER_ID_CHARACTERS = 8;
+
+    private final BackupEnvironment environment;
+    private final BackupMetrics metrics;
+    private final Function<String, CompletionStage<?>> creator;
+    private final Duration interval;
+    private final Duration retention;
+    private final AtomicBoolean isBusy = new AtomicBoolean();
+    private volatile long notBeforeNanos;
+    private volatile String finishedName = "";
+
+    BackupSchedule(
+            BackupEnvironment environment,
+            BackupMetrics metrics,
+            Function<String, CompletionStage<?>> creator,
+            Duration interval,
+            Duration retention) {
+        this.environment = environment;
+        this.metrics = metrics;
+        this.creator = creator;
+        this.interval = interval;
+        this.retention = retention;
+        postpone(START_DELAY);
+    }
+
+    private void postpone(Duration delay) {
+        notBeforeNanos =
+                environment.nanoTime().getAsLong() + Math.min(delay.toNanos(), interval.toNanos());
+    }
+
+    /// Starts the backup of the current interval if it is due. Called about once a second; does not block.
+    public void tick() {
+        ClusterState state = environment.cluster().current();
+        if (state == null || environment.nanoTime().getAsLong() - notBeforeNanos < 0) {
+            return;
+        }
+        String name = nameAt(state.clusterId(), environment.now(), interval);
+        if (!name.equals(finishedName) && isLeader(state) && isBusy.compareAndSet(false, true)) {
+            Callbacks.whenComplete(
+                    CompletableFuture.supplyAsync(() -> isComplete(name), environment.workers())
+                            .thenCompose(isDone ->
+                                    isDone
+                                            ? CompletableFuture.completedStage(true)
+                                            : creator.apply(name).handle((_, e) -> e == null))
+                            .thenAcceptAsync(
+                                    isDone -> finish(state.clusterId(), name, isDone),
+                                    environment.workers()),
+                    (_, failure) -> end(name, failure));
+        }
+    }
+
+    static String nameAt(UUID clusterId, Instant now, Duration interval) {
+        long millis = now.toEpochMilli();
+        return BackupHeader.nameAt(
+                "scheduled-" + clusterId.toString().substring(0, CLUSTER_ID_CHARACTERS),
+                Instant.ofEpochMilli(millis - Math.floorMod(millis, interval.toMillis())));
+    }
+
+    /// A node that is cut off from most others does not act: its replicas are stale.
+    private boolean isLeader(ClusterState state) {
+        List<ClusterNode> normal =
+                state.nodes().values().stream()
+                        .filter(node -> node.state() == NodeState.NORMAL)
+                        .toList();
+        List<ClusterNode> up = normal.stream().filter(environment::isReachable).toList();
+        return !up.isEmpty() && 2 * up.size() >= normal.size() && environment.isSelf(up.getFirst());
+    }
+
+    private boolean isComplete(String name) {
+        try {
+            return environment.repository().find(name).map(BackupSummary::manifest).isPresent();
+        } catch (IOException e) {
+            metrics.failed();
+            throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    private void finish(UUID clusterId, String name, boolean isComplete) {
+        try {
+            applyRetention(clusterId, name);
+        } catch (IOException e) {
+            LOG.warn("Deleting expired backups failed: {}", e.getMessage());
+        }
+        if (isComplete) {
+            finishedName = name;
+        } else {
+            postpone(RETRY_DELAY);
+        }
+    }
+
+    private void end(String name, @Nullable Throwable failure) {
+        if (failure != null) {
+            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+            LOG.error("Backup {} could not start: {}", name, BackupException.describe(cause));
+            postpone(RETRY_DELAY);
+        }
+        isBusy.set(false);
+    }
+
+    private void applyRetention(UUID clusterId, String current) throws IOException {
+        BackupRepository repository = environment.repository();
+        List<BackupSummary> own =
+                repository.list().stream()
+                        .filter(it ->
+                                it.header() != null && it.header().clusterId().equals(clusterId))
+                        .toList();
+        own.stream().map(BackupSummary::manifest).filter(Objects::nonNull).forEach(metrics::seen);
+        List<String> expired = expired(own, current, environment.now(), retention);
+        for (String name : expired) {
+            repository.deleteHeader(name);
+            LOG.info("Deleted backup {}, which is past backup_retention or incomplete", name);
+        }
+        if (!expired.isEmpty()) {
+            var _ = repository.cleanUp();
+        }
+    }
+
+    /// The scheduled backups that are too old, except the latest complete one, and the incomplete ones of earlier
+    /// intervals.
+    ///
+    /// @param backups of one cluster, the oldest first
+    /// @param current the name of the current interval's backup
+    static List<String> expired(
+            List<BackupSummary> backups, String current, Instant now, Duration retention) {
+        List<String> expired = new ArrayList<>();
+        boolean isLatest = true;
+        for (BackupSummary backup : backups.reversed()) {
+            BackupManifest manifest = backup.manifest();
+            if (backup.header() == null || !backup.header().scheduled()) {
+                continue;
+            }
+            boolean isExpired =
+                    manifest == null
+                            ? backup.damage() == null && backup.name().compareTo(current) < 0
+                            : !isLatest
+                                    && retention.isPositive()
+                                    && manifest.takenAt().plus(retention).isBefore(now);
+            isLatest &= manifest == null;
+            if (isExpired) {
+                expired.add(backup.name());
+            }
+        }
+        return expired;
+    }
+}

@@ -1,0 +1,108 @@
+package io.helenus.engine.backup;
+
+import io.helenus.engine.backup.objects.DamagedObjectException;
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.backup.objects.TransferListener;
+import io.helenus.engine.json.Json;
+import io.helenus.engine.objectstore.ObjectNotFoundException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Checks that all objects of one backup exist and are intact. It needs no encryption key. One thread runs it; any
+/// thread may read its progress.
+public final class BackupVerifier {
+    private final BackupRepository repository;
+    private final String name;
+    private final List<String> problems = new ArrayList<>();
+    private final AtomicLong doneBytes = new AtomicLong();
+    private volatile long totalBytes;
+
+    @FunctionalInterface
+    private interface Check {
+        void run() throws IOException;
+    }
+
+    public BackupVerifier(BackupRepository repository, String name) {
+        this.repository = repository;
+        this.name = name;
+    }
+
+    /// @param isQuick whether to compare only the sizes of the SSTables, without downloading them
+    /// @return `name`, `sstables`, `bytes`, and one of `problems` for each missing or damaged object
+    /// @throws IOException if the store fails, so that the state of an object is unknown
+    public Json.Members run(boolean isQuick, TransferListener listener) throws IOException {
+        CompleteBackup backup = repository.open(name);
+        check(
+                "Schema and roles",
+                () -> {
+                    var _ = repository.storedState(backup);
+                });
+        Map<StoredObject, String> owners = new LinkedHashMap<>();
+        for (BackupManifest.Node node : backup.manifest().nodes()) {
+            check("Node " + node.address(), () -> collect(backup.attempt(), node, owners));
+        }
+        totalBytes = owners.keySet().stream().mapToLong(StoredObject::bytes).sum();
+        for (Map.Entry<StoredObject, String> entry : owners.entrySet()) {
+            StoredObject object = entry.getKey();
+            long end = doneBytes.get() + object.bytes();
+            check(entry.getValue(), () -> verify(object, isQuick, listener));
+            doneBytes.set(end);
+        }
+        return Json.object()
+                .put("name", name)
+                .put("sstables", owners.size())
+                .put("bytes", totalBytes)
+                .putTexts("problems", problems);
+    }
+
+    private void collect(
+            Attempt attempt, BackupManifest.Node node, Map<StoredObject, String> owners)
+            throws IOException {
+        NodeManifest manifest = repository.nodeManifest(attempt, node.hostId());
+        for (NodeManifest.Table table : manifest.tables()) {
+            String owner = "Table %s of node %s".formatted(table.name(), node.address());
+            table.sstables().forEach(object -> owners.putIfAbsent(object, owner));
+        }
+        String reference = BackupRepository.reference(attempt, node.hostId());
+        Set<String> kept = Set.copyOf(repository.objects().referencedBy(reference));
+        if (!manifest.sstables().stream().map(StoredObject::sha256).allMatch(kept::contains)) {
+            problems.add(
+                    "Node %s: references/%s is missing, so garbage collection may delete its SSTables"
+                            .formatted(node.address(), reference));
+        }
+    }
+
+    private void verify(StoredObject object, boolean isQuick, TransferListener listener)
+            throws IOException {
+        if (isQuick) {
+            repository.objects().verifySize(object);
+            return;
+        }
+        repository
+                .objects()
+                .verify(
+                        object,
+                        bytes -> {
+                            doneBytes.addAndGet(bytes);
+                            listener.transferred(bytes);
+                        });
+    }
+
+    private void check(String owner, Check check) throws IOException {
+        try {
+            check.run();
+        } catch (ObjectNotFoundException | DamagedObjectException e) {
+            problems.add(owner + ": " + e.getMessage());
+        }
+    }
+
+    /// `done_bytes` and `total_bytes`.
+    public Json.Members progress() {
+        return Json.object().put("done_bytes", doneBytes.get()).put("total_bytes", totalBytes);
+    }
+}

@@ -1,0 +1,154 @@
+package io.helenus.engine.backup;
+
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.backup.objects.TransferListener;
+import io.helenus.engine.cluster.ClusterCodec;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.storage.SSTable;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One node's part of an attempt: pins its SSTables and uploads them. A worker runs it; any thread may cancel it or
+/// read its progress.
+final class NodeBackup implements Runnable, TransferListener {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeBackup.class);
+
+    /// How often a transfer checks that its backup has not been deleted.
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private final BackupEnvironment environment;
+    private final BackupMetrics metrics;
+    private final Attempt attempt;
+    private final long epoch;
+    private final AtomicLong hashedBytes = new AtomicLong();
+    private final AtomicLong uploadedBytes = new AtomicLong();
+    private final AtomicLong reusedBytes = new AtomicLong();
+    private volatile long totalBytes;
+    private volatile NodeProgress.State state = NodeProgress.State.RUNNING;
+    private volatile String error = "";
+    private volatile boolean isSuperseded;
+    private long checkedNanos;
+
+    NodeBackup(BackupEnvironment environment, BackupMetrics metrics, Attempt attempt, long epoch) {
+        this.environment = environment;
+        this.metrics = metrics;
+        this.attempt = attempt;
+        this.epoch = epoch;
+    }
+
+    Attempt attempt() {
+        return attempt;
+    }
+
+    NodeProgress progress() {
+        return new NodeProgress(
+                state,
+                error,
+                totalBytes,
+                hashedBytes.get(),
+                uploadedBytes.get(),
+                reusedBytes.get());
+    }
+
+    /// Makes it fail soon, because another attempt of the same backup has started.
+    void supersede() {
+        isSuperseded = true;
+    }
+
+    @Override
+    public void run() {
+        NodeProgress.State outcome = NodeProgress.State.FAILED;
+        error = "an internal error; see the node's log";
+        try {
+            upload();
+            error = "";
+            outcome = NodeProgress.State.DONE;
+        } catch (IOException | RuntimeException e) {
+            error =
+                    Thread.currentThread().isInterrupted()
+                            ? "the node is shutting down"
+                            : BackupException.describe(e);
+            LOG.warn(
+                    "Backup {} failed on this node: {}",
+                    attempt.name(),
+                    error,
+                    e instanceof IOException ? null : e);
+        } finally {
+            state = outcome;
+        }
+    }
+
+    private void upload() throws IOException {
+        BackupRepository repository = environment.repository();
+        if (!repository.exists(attempt)) {
+            throw new BackupException(
+                    "%s does not have the backup there: all nodes must share one backup_location"
+                            .formatted(repository.location()));
+        }
+        checkedNanos = environment.nanoTime().getAsLong();
+        UUID hostId = environment.cluster().hostId();
+        try (PinnedTables pinned = new PinnedTables(environment.cluster(), environment.storage())) {
+            ClusterState cluster = pinned.pin(epoch);
+            List<SSTable> sstables = pinned.sstables();
+            totalBytes = sstables.stream().mapToLong(sstable -> sstable.file().bytes()).sum();
+            List<StoredObject> objects =
+                    environment
+                            .uploader()
+                            .upload(BackupRepository.reference(attempt, hostId), sstables, this);
+            repository.writeNode(
+                    attempt,
+                    hostId,
+                    pinned.manifest(cluster.epoch(), objects),
+                    environment.encryption().encrypt(ClusterCodec.encode(cluster)));
+            LOG.info(
+                    "Backup {}: this node has stored {} SSTables ({} bytes uploaded, {} reused)",
+                    attempt.name(),
+                    sstables.size(),
+                    uploadedBytes,
+                    reusedBytes);
+        }
+    }
+
+    @Override
+    public void transferred(long bytes) throws IOException {
+        environment.throttle().charge(bytes);
+        uploadedBytes.addAndGet(bytes);
+        metrics.uploaded(bytes);
+        requireWanted();
+    }
+
+    @Override
+    public void hashed(long bytes) throws IOException {
+        hashedBytes.addAndGet(bytes);
+        requireWanted();
+    }
+
+    @Override
+    public void reused(long bytes) throws IOException {
+        reusedBytes.addAndGet(bytes);
+        metrics.reused(bytes);
+        requireWanted();
+    }
+
+    private void requireWanted() throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException();
+        }
+        if (isSuperseded) {
+            throw new BackupException("another attempt of the same backup has started");
+        }
+        long now = environment.nanoTime().getAsLong();
+        if (now - checkedNanos >= CHECK_NANOS) {
+            checkedNanos = now;
+            if (!environment.repository().exists(attempt)) {
+                throw BackupRepository.deleted(attempt);
+            }
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.helenus.engine.backup;
+
+import io.helenus.engine.json.Json;
+import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.messaging.Verb;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.RejectedExecutionException;
+
+/// This node's parts of the attempts that coordinators have requested. Any thread; never blocks.
+final class NodeBackups {
+    private static final int RUNNING_MAX = 4;
+
+    /// Ended parts are remembered so that their coordinators can read the outcome.
+    private static final int REMEMBERED_MAX = 64;
+
+    private final BackupEnvironment environment;
+    private final BackupMetrics metrics;
+    private final Map<UUID, NodeBackup> parts = new LinkedHashMap<>(); // guarded by this
+
+    NodeBackups(BackupEnvironment environment, BackupMetrics metrics) {
+        this.environment = environment;
+        this.metrics = metrics;
+    }
+
+    void register(Messenger messages) {
+        messages.register(
+                Verb.BACKUP,
+                (from, message) -> {
+                    Json.Members request = decode(message.payload());
+                    NodeProgress progress =
+                            startOrPoll(Attempt.of(request), request.whole("epoch"));
+                    messages.respond(from, message, encode(progress.toJson()));
+                });
+    }
+
+    static ByteBuffer encode(Json.Members payload) {
+        return StandardCharsets.UTF_8.encode(payload.text());
+    }
+
+    static Json.Members decode(ByteBuffer payload) {
+        return (Json.Members) Json.parse(StandardCharsets.UTF_8.decode(payload).toString());
+    }
+
+    /// @param epoch that the node applies before it flushes
+    synchronized NodeProgress startOrPoll(Attempt attempt, long epoch) {
+        NodeBackup known = parts.get(attempt.id());
+        if (known != null) {
+            return known.progress();
+        }
+        int others = 0;
+        for (NodeBackup part : running()) {
+            if (part.attempt().backupId().equals(attempt.backupId())) {
+                part.supersede();
+            } else {
+                others++;
+            }
+        }
+        if (others >= RUNNING_MAX) {
+            return NodeProgress.STARTING.failed(
+                    "it is running %d other backups, which is the limit".formatted(others));
+        }
+        NodeBackup started = new NodeBackup(environment, metrics, attempt, epoch);
+        try {
+            environment.workers().execute(started);
+        } catch (RejectedExecutionException _) {
+            return NodeProgress.STARTING.failed("it is shutting down");
+        }
+        forgetOldest();
+        parts.put(attempt.id(), started);
+        return started.progress();
+    }
+
+    private void forgetOldest() {
+        Iterator<NodeBackup> oldestFirst = parts.values().iterator();
+        while (parts.size() >= REMEMBERED_MAX && oldestFirst.hasNext()) {
+            if (!oldestFirst.next().progress().isRunning()) {
+                oldestFirst.remove();
+            }
+        }
+    }
+
+    private synchronized List<NodeBackup> running() {
+        return parts.values().stream().filter(part -> part.progress().isRunning()).toList();
+    }
+
+    /// About how many bytes the running parts still have to upload or find in the store.
+    long pendingBytes() {
+        return running().stream()
+                .map(NodeBackup::progress)
+                .mapToLong(progress -> Math.max(0, progress.totalBytes() - progress.doneBytes()))
+                .sum();
+    }
+}

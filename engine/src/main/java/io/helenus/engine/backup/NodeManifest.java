@@ -1,0 +1,92 @@
+package io.helenus.engine.backup;
+
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.json.Json;
+import io.helenus.engine.transfer.RangeSet;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// The SSTables that one node has contributed to a backup.
+///
+/// @param epoch of the node's cluster state after it pinned them
+/// @param ranges by keyspace, the tokens for which the SSTables are valid
+public record NodeManifest(long epoch, Map<String, RangeSet> ranges, List<Table> tables) {
+
+    /// @param name with its keyspace, for messages
+    public record Table(UUID id, String name, List<StoredObject> sstables) {
+        public Table {
+            sstables = List.copyOf(sstables);
+        }
+
+        private static Table of(Json.Members json) {
+            return new Table(
+                    UUID.fromString(json.text("id")),
+                    json.text("name"),
+                    json.objects("sstables").stream().map(StoredObject::of).toList());
+        }
+
+        private Json toJson() {
+            return Json.object()
+                    .put("id", id.toString())
+                    .put("name", name)
+                    .put(
+                            "sstables",
+                            new Json.Items(
+                                    sstables.stream().<Json>map(StoredObject::toJson).toList()));
+        }
+    }
+
+    public NodeManifest {
+        ranges = Collections.unmodifiableMap(new TreeMap<>(ranges));
+        tables = List.copyOf(tables);
+    }
+
+    static NodeManifest of(Json.Members json) {
+        Map<String, RangeSet> ranges = new TreeMap<>();
+        Json.Members byKeyspace = json.object("ranges");
+        for (String keyspace : byKeyspace.values().keySet()) {
+            List<String> tokens = byKeyspace.texts(keyspace);
+            List<TokenRange> pairs = new ArrayList<>();
+            for (int i = 0; i + 1 < tokens.size(); i += 2) {
+                pairs.add(
+                        new TokenRange(
+                                Long.parseLong(tokens.get(i)), Long.parseLong(tokens.get(i + 1))));
+            }
+            ranges.put(keyspace, new RangeSet(pairs));
+        }
+        return new NodeManifest(
+                json.whole("epoch"),
+                ranges,
+                json.objects("tables").stream().map(Table::of).toList());
+    }
+
+    Json.Members toJson() {
+        Json.Members byKeyspace = Json.object();
+        // As texts, because many JSON readers round 64-bit numbers.
+        ranges.forEach((keyspace, set) ->
+                byKeyspace.putTexts(
+                        keyspace,
+                        set.ranges().stream()
+                                .flatMap(range -> Stream.of(range.left(), range.right()))
+                                .map(String::valueOf)
+                                .toList()));
+        return Json.object()
+                .put("epoch", epoch)
+                .put("ranges", byKeyspace)
+                .put("tables", new Json.Items(tables.stream().map(Table::toJson).toList()));
+    }
+
+    public RangeSet rangesOf(String keyspace) {
+        return ranges.getOrDefault(keyspace, RangeSet.EMPTY);
+    }
+
+    List<StoredObject> sstables() {
+        return tables.stream().flatMap(table -> table.sstables().stream()).toList();
+    }
+}

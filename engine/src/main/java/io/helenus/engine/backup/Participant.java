@@ -1,0 +1,96 @@
+package io.helenus.engine.backup;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.json.Json;
+import io.helenus.engine.messaging.Message;
+import io.helenus.engine.messaging.MessagingVersion;
+import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.messaging.RequestFailure;
+import io.helenus.engine.messaging.ResponseHandler;
+import io.helenus.engine.messaging.Verb;
+import io.helenus.gossip.Endpoint;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The coordinator's view of one node during an attempt. The coordinator polls it; responses arrive on event loops.
+final class Participant implements ResponseHandler {
+    private static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// After this long without a response, a node is left out even if gossip says that it is up.
+    private static final long SILENCE_SECONDS = 60;
+
+    private final BackupEnvironment environment;
+    private final ClusterNode node;
+    private NodeProgress progress = NodeProgress.STARTING; // all guarded by this
+    private long respondedNanos;
+    private boolean isWaiting;
+
+    Participant(BackupEnvironment environment, ClusterNode node) {
+        this.environment = environment;
+        this.node = node;
+        respondedNanos = environment.nanoTime().getAsLong();
+    }
+
+    ClusterNode node() {
+        return node;
+    }
+
+    String address() {
+        return node.endpoint().toString();
+    }
+
+    synchronized NodeProgress progress() {
+        return progress;
+    }
+
+    /// The first outcome is final.
+    synchronized void update(NodeProgress reported) {
+        if (progress.isRunning()) {
+            progress = reported;
+        }
+        respondedNanos = environment.nanoTime().getAsLong();
+    }
+
+    /// Sends the request to another node, unless the last one is still pending.
+    ///
+    /// @param messages null if internode messaging is disabled
+    void poll(@Nullable Messenger messages, Json.Members request) {
+        if (messages == null || !environment.isReachable(node)) {
+            update(progress().failed("it is down"));
+        } else if (beginRequest()) {
+            messages.request(
+                    node.endpoint(),
+                    Verb.BACKUP,
+                    MessagingVersion.V5,
+                    NodeBackups.encode(request),
+                    REQUEST_NANOS,
+                    this);
+        }
+    }
+
+    private synchronized boolean beginRequest() {
+        boolean wasWaiting = isWaiting;
+        isWaiting = true;
+        return !wasWaiting;
+    }
+
+    @Override
+    public synchronized void onResponse(Endpoint from, Message response) {
+        isWaiting = false;
+        update(NodeProgress.of(NodeBackups.decode(response.payload())));
+    }
+
+    @Override
+    public synchronized void onFailure(Endpoint from, RequestFailure failure) {
+        isWaiting = false;
+        long silentNanos = environment.nanoTime().getAsLong() - respondedNanos;
+        if (failure.reason() == RequestFailure.Reason.UNKNOWN_VERB) {
+            update(progress.failed("it has no backup_location"));
+        } else if (TimeUnit.NANOSECONDS.toSeconds(silentNanos) >= SILENCE_SECONDS) {
+            update(
+                    progress.failed(
+                            "it has not responded for %d s (%s)"
+                                    .formatted(SILENCE_SECONDS, failure.text())));
+        }
+    }
+}

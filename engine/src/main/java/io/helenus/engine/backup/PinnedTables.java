@@ -1,0 +1,194 @@
+package io.helenus.engine.backup;
+
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.placement.OwnedRanges;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.transfer.RangeSet;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/// The SSTables of all user tables of a node at one moment, kept from deletion until it is closed. One thread.
+final class PinnedTables implements AutoCloseable {
+    private static final Duration FLUSH_TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration EPOCH_TIMEOUT = Duration.ofSeconds(30);
+
+    private final ClusterMetadata cluster;
+    private final StorageEngine storage;
+    private final List<Table> tables = new ArrayList<>();
+    private final Map<String, RangeSet> ranges = new TreeMap<>();
+
+    private record Table(TableSchema schema, List<SSTable> sstables) {}
+
+    PinnedTables(ClusterMetadata cluster, StorageEngine storage) {
+        this.cluster = cluster;
+        this.storage = storage;
+    }
+
+    /// Flushes the tables and pins their SSTables.
+    ///
+    /// @param epoch that the node must have applied first
+    /// @return a cluster state that knows all their columns
+    ClusterState pin(long epoch) throws IOException {
+        ClusterState before = awaitEpoch(Math.max(epoch, cluster.epoch()));
+        List<TableSchema> schemas =
+                userKeyspaces(before).stream()
+                        .flatMap(keyspace -> keyspace.tables().values().stream())
+                        .filter(table -> !table.isView() && !table.isIncomplete())
+                        .toList();
+        flush(schemas);
+        for (TableSchema schema : schemas) {
+            pin(schema);
+        }
+        ClusterState after = cluster.state();
+        for (KeyspaceSchema keyspace : userKeyspaces(before)) {
+            KeyspaceSchema later = after.schema().keyspace(keyspace.name());
+            if (later != null) {
+                ranges.put(
+                        keyspace.name(),
+                        natural(before, keyspace).intersect(natural(after, later)));
+            }
+        }
+        return after;
+    }
+
+    static List<KeyspaceSchema> userKeyspaces(ClusterState state) {
+        return state.schema().keyspaces().values().stream()
+                .filter(keyspace -> !SchemaNames.isSystem(keyspace.name()))
+                .toList();
+    }
+
+    private RangeSet natural(ClusterState state, KeyspaceSchema keyspace) {
+        return new RangeSet(OwnedRanges.natural(state, keyspace, cluster.hostId()));
+    }
+
+    /// Returns a state whose tables have been opened.
+    private ClusterState awaitEpoch(long epoch) throws IOException {
+        await(cluster.reached(epoch, EPOCH_TIMEOUT.toNanos()), "Waiting for epoch " + epoch);
+        ClusterState state = cluster.state();
+        await(
+                cluster.reached(state.epoch(), EPOCH_TIMEOUT.toNanos()),
+                "Applying epoch " + state.epoch());
+        return state;
+    }
+
+    /// Starts all flushes first, so that the tables are cut at about the same moment.
+    private void flush(List<TableSchema> schemas) throws IOException {
+        Map<TableSchema, CompletionStage<Void>> flushes = new LinkedHashMap<>();
+        for (TableSchema schema : schemas) {
+            TableStore store = storage.table(schema.id());
+            if (store != null) {
+                flushes.put(schema, store.flush());
+            }
+        }
+        for (Map.Entry<TableSchema, CompletionStage<Void>> flush : flushes.entrySet()) {
+            try {
+                await(flush.getValue(), "Flushing " + flush.getKey());
+            } catch (BackupException e) {
+                if (!isDropped(flush.getKey())) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private boolean isDropped(TableSchema table) {
+        return cluster.state().schema().table(table.id()) == null;
+    }
+
+    private void pin(TableSchema schema) throws BackupException {
+        TableStore store = storage.table(schema.id());
+        // Read first: healing adds the restored SSTables before it clears this.
+        boolean hadGaps = store != null && store.missingRanges() != null;
+        if (store != null) {
+            tables.add(new Table(schema, retainAll(store)));
+        }
+        if (isDropped(schema)) {
+            return;
+        }
+        if (store == null || store.isClosed()) {
+            throw new BackupException("Table %s is not open on this node".formatted(schema));
+        }
+        if (hadGaps || store.missingRanges() != null) {
+            throw new BackupException(
+                    "Table %s lacks the rows of a discarded SSTable until it has healed"
+                            .formatted(schema));
+        }
+    }
+
+    /// Starts again if a compaction has replaced some of the SSTables meanwhile.
+    private static List<SSTable> retainAll(TableStore store) {
+        while (true) {
+            List<SSTable> current = store.sstables();
+            List<SSTable> retained = store.retain(current);
+            if (retained.size() == current.size()) {
+                return retained;
+            }
+            retained.forEach(SSTable::release);
+        }
+    }
+
+    private static void await(CompletionStage<?> stage, String action) throws IOException {
+        BlockingQueue<Optional<Throwable>> outcome = new ArrayBlockingQueue<>(1);
+        Callbacks.whenComplete(stage, (_, failure) -> outcome.add(Optional.ofNullable(failure)));
+        Optional<Throwable> failure;
+        try {
+            failure = outcome.poll(FLUSH_TIMEOUT.toMinutes(), TimeUnit.MINUTES);
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException(action + " was interrupted");
+        }
+        if (failure == null) {
+            throw new BackupException(
+                    "%s timed out after %d min".formatted(action, FLUSH_TIMEOUT.toMinutes()));
+        }
+        if (failure.isPresent()) {
+            throw new BackupException(
+                    "%s failed: %s".formatted(action, BackupException.describe(failure.get())),
+                    failure.get());
+        }
+    }
+
+    List<SSTable> sstables() {
+        return tables.stream().flatMap(table -> table.sstables().stream()).toList();
+    }
+
+    /// @param objects of [#sstables], in that order
+    NodeManifest manifest(long epoch, List<StoredObject> objects) {
+        List<NodeManifest.Table> listed = new ArrayList<>();
+        int next = 0;
+        for (Table table : tables) {
+            int end = next + table.sstables().size();
+            listed.add(
+                    new NodeManifest.Table(
+                            table.schema().id(),
+                            table.schema().toString(),
+                            objects.subList(next, end)));
+            next = end;
+        }
+        return new NodeManifest(epoch, ranges, listed);
+    }
+
+    @Override
+    public void close() {
+        sstables().forEach(SSTable::release);
+    }
+}
