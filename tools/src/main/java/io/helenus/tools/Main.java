@@ -20,6 +20,7 @@ public final class Main {
         VERSION("Print the version."),
         NODE("Administer a running node, as nodetool does."),
         BULK("Load and unload data in bulk."),
+        BACKUP("Back up a cluster to an object store, and restore it."),
         MIGRATE("Copy a running cluster to another, or compare the two."),
         CLUSTER("Run a cluster on this machine."),
         CONFIG("Check a helenus.yaml or cassandra.yaml without starting a node."),
@@ -42,6 +43,7 @@ public final class Main {
                 case VERSION -> new VersionCommand();
                 case NODE -> new NodeLaunch();
                 case BULK -> new BulkLaunch();
+                case BACKUP -> new BackupLaunch();
                 case MIGRATE -> new MigrateLaunch();
                 case CLUSTER -> new ClusterCommand();
                 case CONFIG -> new ConfigCommand();

@@ -14,7 +14,7 @@ public final class BackupException extends IOException {
     }
 
     /// The text of any failure for an operator.
-    static String describe(Throwable failure) {
+    public static String describe(Throwable failure) {
         String message = failure.getMessage();
         return message == null || failure instanceof FileSystemException
                 ? failure.toString()

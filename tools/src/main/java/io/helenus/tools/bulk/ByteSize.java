@@ -5,7 +5,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
 /// Bytes as people write them: `512m`, `2g`, `1048576`, `100MiB`.
-final class ByteSize implements ITypeConverter<Long> {
+public final class ByteSize implements ITypeConverter<Long> {
     private static final String UNITS = "kmgt";
     private static final int BITS = 10;
 
@@ -35,7 +35,7 @@ final class ByteSize implements ITypeConverter<Long> {
         }
     }
 
-    static String text(long bytes) {
+    public static String text(long bytes) {
         double value = bytes;
         int unit = -1;
         while (value >= 1 << BITS && unit < UNITS.length() - 1) {

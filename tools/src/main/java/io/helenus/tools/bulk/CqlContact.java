@@ -13,18 +13,18 @@ import java.time.Duration;
 import java.util.Objects;
 
 /// A CQL session through the contact node of a load.
-record CqlContact(InetSocketAddress address, CqlSession session) implements AutoCloseable {
-    static final int DEFAULT_PORT = 9042;
+public record CqlContact(InetSocketAddress address, CqlSession session) implements AutoCloseable {
+    public static final int DEFAULT_PORT = 9042;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-    static CqlContact connect(InetSocketAddress address, ClientSecurity security)
+    public static CqlContact connect(InetSocketAddress address, ClientSecurity security)
             throws IOException {
         return new CqlContact(address, DriverSessions.connect(address, security, TIMEOUT));
     }
 
     /// The contact node's `storage_port`.
-    int storagePort() throws IOException {
+    public int storagePort() throws IOException {
         // A node that advertises another address is not found; the nodes of such a cluster share
         // their port.
         SimpleStatement query =

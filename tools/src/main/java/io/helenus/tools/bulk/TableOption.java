@@ -9,13 +9,13 @@ import picocli.CommandLine.TypeConversionException;
 
 /// A table, by its names as they are stored. On a command line it is written as in CQL: names without
 /// double quotes are in lower case, whatever they look like.
-record TableOption(String keyspace, String name) {
+public record TableOption(String keyspace, String name) {
     private static final Pattern FORM =
             Pattern.compile(
                     "(?<keyspace>NAME)\\.(?<name>NAME)"
                             .replace("NAME", "[A-Za-z][A-Za-z0-9_]*|\"(?:[^\"]|\"\")+\""));
 
-    static final class Converter implements ITypeConverter<TableOption> {
+    public static final class Converter implements ITypeConverter<TableOption> {
         @Override
         public TableOption convert(String text) {
             Matcher matcher = FORM.matcher(text);
@@ -30,7 +30,7 @@ record TableOption(String keyspace, String name) {
     }
 
     /// A name as it is stored, of one that is written in CQL.
-    static String stored(String written) {
+    public static String stored(String written) {
         boolean isQuoted =
                 written.length() > 2 && written.startsWith("\"") && written.endsWith("\"");
         return isQuoted

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +23,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
-import java.util.stream.Stream;
 
 /// Splits one source file at a time by token range, and sends the parts to their replicas in parallel.
 final class FileDistributor implements AutoCloseable {
@@ -83,7 +81,7 @@ final class FileDistributor implements AutoCloseable {
         } catch (CorruptSSTableException e) {
             throw damaged(file, e);
         }
-        deleteContents(work);
+        WorkFiles.deleteContents(work);
     }
 
     private void distribute(
@@ -175,22 +173,12 @@ final class FileDistributor implements AutoCloseable {
         }
     }
 
-    private static void deleteContents(Path directory) throws IOException {
-        List<Path> found;
-        try (Stream<Path> walk = Files.walk(directory)) {
-            found = walk.skip(1).sorted(Comparator.reverseOrder()).toList();
-        }
-        for (Path path : found) {
-            Files.delete(path);
-        }
-    }
-
     /// Interrupts running tasks, waits for them, and deletes the temporary files.
     @Override
     public void close() throws IOException {
         var _ = pool.shutdownNow();
         pool.close();
-        deleteContents(work);
+        WorkFiles.deleteContents(work);
         Files.delete(work);
     }
 }

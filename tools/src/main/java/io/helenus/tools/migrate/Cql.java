@@ -9,14 +9,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Formats fragments of CQL statements.
-final class Cql {
+public final class Cql {
     private Cql() {}
 
-    static String name(String keyspace, String name) {
+    public static String name(String keyspace, String name) {
         return CqlWords.identifier(keyspace) + "." + CqlWords.identifier(name);
     }
 
-    static <T> String join(Collection<T> items, String separator, Function<T, String> format) {
+    public static <T> String join(
+            Collection<T> items, String separator, Function<T, String> format) {
         return items.stream().map(format).collect(Collectors.joining(separator));
     }
 
@@ -46,7 +47,7 @@ final class Cql {
                 : type;
     }
 
-    static String signature(String keyspace, String function, List<String> argumentTypes) {
+    public static String signature(String keyspace, String function, List<String> argumentTypes) {
         return name(keyspace, function) + "(" + join(argumentTypes, ", ", Cql::unfrozen) + ")";
     }
 }

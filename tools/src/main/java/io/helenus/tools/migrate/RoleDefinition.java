@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /// @param datacenters the data centres to which it is restricted; empty for all
 /// @param cidrGroups the CIDR groups to which it is restricted; empty for all
 /// @param grants the statements that give it its roles, permissions and identities
-record RoleDefinition(
+public record RoleDefinition(
         String name,
         boolean canLogin,
         boolean isSuperuser,
@@ -26,7 +26,7 @@ record RoleDefinition(
                 name, canLogin, isSuperuser, passwordHash, replacement, cidrGroups, grants);
     }
 
-    String createStatement(boolean withPassword) {
+    public String createStatement(boolean withPassword) {
         return "CREATE ROLE IF NOT EXISTS %s WITH LOGIN = %s AND SUPERUSER = %s"
                         .formatted(CqlWords.string(name), canLogin, isSuperuser)
                 + (withPassword ? " AND HASHED PASSWORD = " + CqlWords.string(passwordHash) : "")

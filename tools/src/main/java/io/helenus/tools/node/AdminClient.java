@@ -63,11 +63,11 @@ public final class AdminClient {
         return ask("GET", path + query(parameters), "");
     }
 
-    Json.Members post(String path, Json.Members body) throws AdminFailure {
+    public Json.Members post(String path, Json.Members body) throws AdminFailure {
         return ask("POST", path, body.text());
     }
 
-    Json.Members delete(String path, Json.Members body) throws AdminFailure {
+    public Json.Members delete(String path, Json.Members body) throws AdminFailure {
         return ask("DELETE", path, body.text());
     }
 

@@ -16,8 +16,8 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 
-/// The options of `nodetool` that select a node and log in to it.
-final class ConnectionOptions {
+/// The options of `nodetool` and `helenus backup` that select a node and log in to it.
+public final class ConnectionOptions {
     private static final List<String> PRINT_PORT = List.of("-pp", "--print-port");
 
     @Option(
@@ -73,16 +73,33 @@ final class ConnectionOptions {
             description = "A credentials file of the shell.")
     private @Nullable String credentials;
 
+    public String host() {
+        return host;
+    }
+
     AdminClient client(CommandLine line) {
+        requireValidPort(line); // before a prompt for the password
+        return client(line, security(line));
+    }
+
+    public AdminClient client(CommandLine line, ClientSecurity security) {
+        requireValidPort(line);
+        return new AdminClient(host, port, 0, security);
+    }
+
+    private void requireValidPort(CommandLine line) {
         if (port < 1 || port > 65_535) {
             throw new ParameterException(
                     line, "--port is %d, must be from 1 to 65535".formatted(port));
         }
+    }
+
+    /// Reads the configuration files, and may prompt for the password.
+    public ClientSecurity security(CommandLine line) {
         try {
             ClientSecurity.Given given =
                     new ClientSecurity.Given(username, password(), ssl, cqlshrc, credentials);
-            return new AdminClient(
-                    host, port, 0, ClientSecurity.forTool(given, host, line.getErr()::println));
+            return ClientSecurity.forTool(given, host, line.getErr()::println);
         } catch (InvalidOptionException e) {
             throw new ParameterException(line, String.valueOf(e.getMessage()), e);
         }

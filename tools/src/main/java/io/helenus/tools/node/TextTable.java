@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Columns of left-justified texts, each as wide as its widest.
-final class TextTable {
+public final class TextTable {
     private final List<String[]> rows = new ArrayList<>();
     private final String separator;
 
@@ -27,11 +27,11 @@ final class TextTable {
     }
 
     /// @param separator between two columns
-    TextTable(String separator) {
+    public TextTable(String separator) {
         this.separator = separator;
     }
 
-    TextTable row(String... cells) {
+    public TextTable row(String... cells) {
         rows.add(cells);
         return this;
     }
@@ -40,7 +40,7 @@ final class TextTable {
         return rows.isEmpty();
     }
 
-    void print(PrintWriter out) {
+    public void print(PrintWriter out) {
         Widths widths = new Widths();
         widths.cover(this);
         print(out, widths);

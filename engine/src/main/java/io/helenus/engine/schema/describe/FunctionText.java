@@ -57,7 +57,7 @@ final class FunctionText {
         return maybeQuote(name) + types(argumentTypes);
     }
 
-    private static String create(FunctionSchema function) {
+    static String create(FunctionSchema function) {
         List<String> arguments = new ArrayList<>();
         for (int i = 0; i < function.argumentNames().size(); i++) {
             arguments.add(
@@ -82,7 +82,7 @@ final class FunctionText {
                 : "$$" + body + "$$";
     }
 
-    private static String create(AggregateSchema aggregate) {
+    static String create(AggregateSchema aggregate) {
         StringBuilder text =
                 new StringBuilder("CREATE AGGREGATE ")
                         .append(CreateText.name(aggregate.keyspace(), aggregate.name()))

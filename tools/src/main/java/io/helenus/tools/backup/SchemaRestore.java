@@ -1,0 +1,125 @@
+package io.helenus.tools.backup;
+
+import io.helenus.cql.StatementSplitter;
+import io.helenus.engine.backup.BackupException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.describe.KeyspaceText;
+import io.helenus.engine.schema.describe.SnapshotText;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// Creates the keyspaces, types, functions, tables, indexes and views of a plan that the cluster lacks.
+record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
+    /// The step of a table that this restore has created, as opposed to one that it merges into.
+    private static final String CREATED = "created";
+
+    /// What happens to a table that exists.
+    enum Existing {
+        REFUSE,
+        /// An interrupted run of this restore must have begun it.
+        RESUME,
+        MERGE
+    }
+
+    /// The restore was refused before it changed anything.
+    static final class TableExistsException extends IOException {
+        private TableExistsException(String message) {
+            super(message);
+        }
+    }
+
+    void run(RestorePlan plan, Existing policy) throws IOException {
+        Set<UUID> existing = existingTables(plan, policy);
+        for (RestorePlan.Keyspace keyspace : plan.keyspaces()) {
+            createKeyspace(keyspace);
+            for (RestorePlan.Table planned : keyspace.tables()) {
+                TableSchema table = planned.schema();
+                if (!existing.contains(table.id())) {
+                    journal.begin(table);
+                    journal.add(table, CREATED);
+                } else if (policy == Existing.MERGE) {
+                    journal.begin(table);
+                }
+                if (journal.has(table, CREATED)) {
+                    createTable(keyspace.schema(), table);
+                }
+            }
+        }
+    }
+
+    /// Runs before anything is changed.
+    private Set<UUID> existingTables(RestorePlan plan, Existing policy) throws IOException {
+        Set<UUID> existing = new HashSet<>();
+        for (RestorePlan.Table planned : plan.tables()) {
+            TableSchema table = planned.schema();
+            if (!cluster.has(table)) {
+                continue;
+            }
+            existing.add(table.id());
+            boolean isResumable = journal.hasBegun(table);
+            if (policy != Existing.MERGE && !(policy == Existing.RESUME && isResumable)) {
+                throw new TableExistsException(
+                        "Table %s exists. Drop it first, or add the backup's rows to it with --merge%s"
+                                .formatted(
+                                        table,
+                                        isResumable
+                                                ? "; --resume continues the interrupted restore"
+                                                : ""));
+            }
+        }
+        return existing;
+    }
+
+    private void createKeyspace(RestorePlan.Keyspace keyspace) throws IOException {
+        KeyspaceSchema schema = keyspace.schema();
+        if (!cluster.has(schema)) {
+            String rejection = cluster.tryExecute(KeyspaceText.keyspace(schema));
+            if (rejection != null) {
+                throw new BackupException(
+                        "Cannot create keyspace %s: %s. To restore with another replication, create the keyspace first"
+                                .formatted(schema.name(), rejection));
+            }
+        }
+        // A column's mask may be a user-defined function.
+        boolean hasMasks =
+                keyspace.tables().stream()
+                        .flatMap(table -> table.schema().columns().stream())
+                        .anyMatch(column -> column.mask() != null);
+        if (keyspace.isWhole() || hasMasks) {
+            for (String statement : KeyspaceText.typesAndFunctions(schema)) {
+                execute(statement);
+            }
+        }
+    }
+
+    /// A table with dropped columns takes several statements, which cannot be repeated.
+    private void createTable(KeyspaceSchema keyspace, TableSchema table) throws IOException {
+        String script =
+                Stream.concat(Stream.of(table), keyspace.viewsOf(table).stream())
+                        .map(each -> SnapshotText.of(each, keyspace))
+                        .collect(Collectors.joining("\n"));
+        List<StatementSplitter.Statement> statements = StatementSplitter.split(script).statements();
+        for (int i = 0; i < statements.size(); i++) {
+            String step = "statement " + i;
+            if (!journal.has(table, step)) {
+                execute(statements.get(i).text());
+                journal.add(table, step);
+            }
+        }
+    }
+
+    private void execute(String statement) throws IOException {
+        String rejection = cluster.tryExecute(statement);
+        if (rejection != null) {
+            throw new BackupException(
+                    "The cluster rejected '%s …': %s"
+                            .formatted(statement.lines().findFirst().orElse(""), rejection));
+        }
+    }
+}
