@@ -67,6 +67,9 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jctools.version>4.0.7</jctools.version>
     <bcrypt.version>0.10.2</bcrypt.version>
+    <aws-client.version>0.1.24</aws-client.version>
+    <hardwood.version>1.1.0.Beta3</hardwood.version>
+    <duckdb.version>1.5.6.0</duckdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <uplot.version>1.6.30</uplot.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -246,6 +249,21 @@
         <groupId>org.jctools</groupId>
         <artifactId>jctools-core</artifactId>
         <version>${jctools.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.davidmoten</groupId>
+        <artifactId>aws-lightweight-client-java</artifactId>
+        <version>${aws-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.hardwood</groupId>
+        <artifactId>hardwood-core</artifactId>
+        <version>${hardwood.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.duckdb</groupId>
+        <artifactId>duckdb_jdbc</artifactId>
+        <version>${duckdb.version}</version>
       </dependency>
       <dependency>
         <groupId>at.favre.lib</groupId>

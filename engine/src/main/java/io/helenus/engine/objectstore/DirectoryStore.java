@@ -20,7 +20,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -70,7 +69,7 @@ public final class DirectoryStore implements ObjectStore {
     @Override
     public boolean putIfAbsent(String key, byte[] content) throws IOException {
         return store(key, new ByteArrayInputStream(content), content.length, false)
-                || Arrays.equals(get(key), content);
+                || ObjectContent.isStored(this, key, content);
     }
 
     private boolean store(String key, InputStream content, long length, boolean replace)

@@ -3,8 +3,9 @@ package io.helenus.engine.objectstore;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.Arrays;
 
-/// The length checks that all stores share.
+/// The checks of content that all stores share.
 final class ObjectContent {
     private ObjectContent() {}
 
@@ -14,6 +15,15 @@ final class ObjectContent {
         if (content.readNBytes(into, 0, length) < length) {
             throw new EOFException(
                     "The content for the object %s is shorter than announced".formatted(key));
+        }
+    }
+
+    /// Whether an object that a conditional write has found has the content of that write.
+    static boolean isStored(ObjectStore store, String key, byte[] content) throws IOException {
+        try {
+            return Arrays.equals(store.get(key), content);
+        } catch (ObjectNotFoundException _) {
+            return false;
         }
     }
 

@@ -52,7 +52,8 @@ public interface ObjectStore extends AutoCloseable {
     /// All objects whose keys begin with the prefix, in key order.
     List<ObjectInfo> list(String prefix) throws IOException;
 
-    /// The distinct next segments of the keys that continue below `folder`, in order.
+    /// The distinct next segments of the keys that continue below `folder`, in order. Some stores keep a
+    /// folder for a while after its last object was deleted.
     ///
     /// @param folder empty, or ending with a slash
     List<String> folders(String folder) throws IOException;

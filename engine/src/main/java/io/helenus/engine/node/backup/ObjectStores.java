@@ -1,10 +1,15 @@
 package io.helenus.engine.node.backup;
 
+import io.helenus.engine.objectstore.AwsEnvironment;
 import io.helenus.engine.objectstore.DirectoryStore;
 import io.helenus.engine.objectstore.ObjectStore;
 import io.helenus.engine.objectstore.RetryPolicy;
+import io.helenus.engine.objectstore.S3Store;
 import io.helenus.engine.objectstore.StoreLocation;
+import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 
 /// Opens object stores with this machine's clock and environment, for nodes and tools.
 public final class ObjectStores {
@@ -12,11 +17,17 @@ public final class ObjectStores {
 
     /// Does no I/O, so a store that is down or lacks credentials fails its requests and not a node's start.
     public static ObjectStore open(StoreLocation location, RetryPolicy retries) {
+        LongSupplier random = () -> ThreadLocalRandom.current().nextLong();
         return switch (location) {
-            case StoreLocation.Directory directory ->
-                    new DirectoryStore(directory, () -> ThreadLocalRandom.current().nextLong());
-            case StoreLocation.Bucket _ ->
-                    throw new IllegalArgumentException("S3 is not supported");
+            case StoreLocation.Directory directory -> new DirectoryStore(directory, random);
+            case StoreLocation.Bucket bucket ->
+                    new S3Store(
+                            bucket,
+                            new AwsEnvironment(
+                                    System.getenv(), Path.of(System.getProperty("user.home"))),
+                            retries,
+                            InstantSource.system(),
+                            random);
         };
     }
 }
