@@ -56,6 +56,8 @@ public enum Verb {
     PARTITION_USAGE(80, false, Duration.ofSeconds(5)),
     /// Since version 4: what a node has admitted under quotas; one-way, see [io.helenus.engine.fairness].
     QUOTA_USAGE(85, false, Duration.ofSeconds(1)),
+    /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.archive].
+    ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
 
     /// A request of [io.helenus.engine.topology].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));

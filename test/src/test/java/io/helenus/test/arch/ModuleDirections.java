@@ -59,6 +59,7 @@ abstract class ModuleDirections {
                         operatorPackages(),
                         configurationPackages(),
                         monitoringPackages(),
+                        archivePackages(),
                         backupPackages())
                 .flatMap(s -> s);
     }
@@ -398,6 +399,27 @@ abstract class ModuleDirections {
                         "engine.transfer"));
     }
 
+    /// The continuous archive for point-in-time restore.
+    private static Stream<Layer> archivePackages() {
+        return Stream.of(
+                Layer.of(
+                        "engine.archive",
+                        "commitlog",
+                        "gossip",
+                        "sstable",
+                        "engine.backup.objects",
+                        "engine.cluster",
+                        "engine.encryption",
+                        "engine.error",
+                        "engine.messaging",
+                        "engine.metrics",
+                        "engine.objectstore",
+                        "engine.placement",
+                        "engine.schema",
+                        "engine.storage",
+                        "engine.transfer"));
+    }
+
     /// What operators use.
     private static Stream<Layer> operatorPackages() {
         return Stream.of(
@@ -503,6 +525,7 @@ abstract class ModuleDirections {
                         "engine.view"),
                 Layer.of(
                         "engine.config",
+                        "engine.archive",
                         "engine.auth",
                         "engine.objectstore",
                         "engine.encryption",

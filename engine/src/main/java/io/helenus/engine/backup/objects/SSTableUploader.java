@@ -35,6 +35,18 @@ public final class SSTableUploader {
     /// @param isChecked whether the file was compared with the checksum in its table's manifest
     private record Hashed(StoredObject object, boolean isChecked) {}
 
+    /// What a table's manifest says about a file.
+    ///
+    /// @param files that decrypt it: size and checksum are those of the plain bytes
+    public record Expected(StorageFiles files, long bytes, int checksum) {
+        static Expected of(SSTable sstable) {
+            return new Expected(
+                    sstable.table().engine().files(),
+                    sstable.file().bytes(),
+                    sstable.file().checksum());
+        }
+    }
+
     @FunctionalInterface
     private interface ChunkConsumer {
         void accept(byte[] array, int length) throws IOException;
@@ -56,7 +68,7 @@ public final class SSTableUploader {
             String reference, List<SSTable> pinned, TransferListener listener) throws IOException {
         List<StoredObject> wanted = new ArrayList<>();
         for (SSTable sstable : pinned) {
-            wanted.add(identify(sstable.path(), sstable, listener));
+            wanted.add(identify(sstable.path(), Expected.of(sstable), listener));
         }
         objects.reference(reference, wanted);
         Set<String> damaged = objects.markedDamaged();
@@ -76,7 +88,7 @@ public final class SSTableUploader {
     ///
     /// @throws IOException also if the file does not match the checksum in its table's manifest
     public StoredObject identify(SSTable sstable, TransferListener listener) throws IOException {
-        return identify(sstable.path(), sstable, listener);
+        return identify(sstable.path(), Expected.of(sstable), listener);
     }
 
     /// Uploads an [identified][#identify] file, unless the store has it intact. The caller has
@@ -103,8 +115,8 @@ public final class SSTableUploader {
         }
     }
 
-    /// @param sstable whose checksum the file must have; null if it is unknown
-    private StoredObject identify(Path path, @Nullable SSTable sstable, TransferListener listener)
+    /// The same for a file, such as a hard link, that must match a manifest's entry unless that is null.
+    public StoredObject identify(Path path, @Nullable Expected expected, TransferListener listener)
             throws IOException {
         ColdObject cold = rawFiles.coldObject(path);
         if (cold != null) {
@@ -112,7 +124,7 @@ public final class SSTableUploader {
         }
         FileVersion version = version(path);
         Hashed known = hashes.getIfPresent(version);
-        if (known != null && (known.isChecked() || sstable == null)) {
+        if (known != null && (known.isChecked() || expected == null)) {
             return known.object();
         }
         ContentHash hash = new ContentHash();
@@ -127,22 +139,20 @@ public final class SSTableUploader {
                     listener.hashed(length);
                 });
         StoredObject object = hash.finish();
-        if (sstable != null) {
-            // The manifest has the checksum of the plain bytes.
-            boolean isEncrypted = object.bytes() != sstable.file().bytes();
+        if (expected != null) {
+            boolean isEncrypted = object.bytes() != expected.bytes();
             requireChecksum(
-                    sstable,
-                    isEncrypted ? crc(sstable.table().engine().files(), path, 0) : crc.getValue());
+                    path, expected, isEncrypted ? crc(expected.files(), path, 0) : crc.getValue());
         }
-        hashes.put(version, new Hashed(object, sstable != null));
+        hashes.put(version, new Hashed(object, expected != null));
         return object;
     }
 
-    private static void requireChecksum(SSTable sstable, long crc) throws IOException {
-        if ((int) crc != sstable.file().checksum()) {
+    private static void requireChecksum(Path path, Expected expected, long crc) throws IOException {
+        if ((int) crc != expected.checksum()) {
             throw new IOException(
                     "%s is corrupt: it does not match its checksum; run 'nodetool verify'"
-                            .formatted(sstable.path()));
+                            .formatted(path));
         }
     }
 

@@ -1,0 +1,67 @@
+package io.helenus.engine.archive.format;
+
+import io.helenus.sstable.file.Compression;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Function;
+import java.util.zip.CRC32C;
+import net.jpountz.lz4.LZ4Compressor;
+
+/// Gives the archive's objects and local files a version and a checksum, and compresses them. Stateless.
+public final class Envelope {
+    private static final int MAGIC = 0x48415243; // "HARC"
+    private static final int VERSION = 1;
+    private static final int CRC_AT = 4;
+    private static final int VERSION_AT = 8;
+    private static final int LENGTH_AT = 12;
+    private static final int HEADER_BYTES = 16;
+
+    private Envelope() {}
+
+    public static byte[] wrap(byte[] content, int length) {
+        LZ4Compressor lz4 = Compression.lz4Compressor();
+        byte[] out = new byte[HEADER_BYTES + lz4.maxCompressedLength(length)];
+        int end = HEADER_BYTES + lz4.compress(content, 0, length, out, HEADER_BYTES);
+        ByteBuffer.wrap(out)
+                .putInt(0, MAGIC)
+                .putInt(VERSION_AT, VERSION)
+                .putInt(LENGTH_AT, length)
+                .putInt(CRC_AT, checksum(out, end));
+        return Arrays.copyOf(out, end);
+    }
+
+    /// @param name for error messages
+    /// @throws IOException if the bytes are damaged, or a later release wrote them
+    public static <T> T unwrap(byte[] stored, String name, Function<byte[], T> decoder)
+            throws IOException {
+        ByteBuffer header = ByteBuffer.wrap(stored);
+        if (stored.length < HEADER_BYTES || header.getInt(0) != MAGIC) {
+            throw new IOException("%s is damaged: it lacks the header".formatted(name));
+        }
+        if (header.getInt(CRC_AT) != checksum(stored, stored.length)) {
+            throw new IOException("%s is damaged: its checksum is wrong".formatted(name));
+        }
+        if (header.getInt(VERSION_AT) != VERSION) {
+            throw new IOException(
+                    "%s has format version %d, but this release reads only version %d"
+                            .formatted(name, header.getInt(VERSION_AT), VERSION));
+        }
+        try {
+            byte[] content = new byte[header.getInt(LENGTH_AT)];
+            int _ =
+                    Compression.lz4Decompressor()
+                            .decompress(
+                                    stored, HEADER_BYTES, stored.length - HEADER_BYTES, content, 0);
+            return decoder.apply(content);
+        } catch (RuntimeException e) {
+            throw new IOException("%s cannot be decoded: %s".formatted(name, e.getMessage()), e);
+        }
+    }
+
+    private static int checksum(byte[] bytes, int end) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes, VERSION_AT, end - VERSION_AT);
+        return (int) crc.getValue();
+    }
+}

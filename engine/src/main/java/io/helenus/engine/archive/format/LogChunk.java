@@ -1,0 +1,64 @@
+package io.helenus.engine.archive.format;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/// The mutations between two commit log positions of one node, with their arrival times.
+public final class LogChunk {
+    /// What the key of a chunk says about it.
+    ///
+    /// @param from the position where the previous chunk ends
+    public record Name(long from, long firstArrival) {}
+
+    /// Receives mutations, whose bytes are valid during the call.
+    @FunctionalInterface
+    public interface Visitor {
+        void mutation(byte[] array, int offset, int length) throws IOException;
+    }
+
+    private final Name name;
+    private final byte[] content;
+
+    LogChunk(Name name, byte[] content) {
+        this.name = name;
+        this.content = content;
+    }
+
+    /// The position where the next chunk begins.
+    public long to() {
+        return ByteWriter.getLong(content, content.length - Long.BYTES);
+    }
+
+    /// Visits the mutations of a table that come after a position and arrived up to a time.
+    ///
+    /// @return whether it met a later arrival, so that no later chunk is needed
+    public boolean read(UUID table, long afterPosition, long through, Visitor visitor)
+            throws IOException {
+        ByteBuffer in = ByteBuffer.wrap(content);
+        long position = name.from();
+        boolean isWanted = false;
+        for (int type = in.get(); type != LogChunkWriter.END; type = in.get()) {
+            switch (type) {
+                case LogChunkWriter.ARRIVAL -> {
+                    if (in.getLong() > through) {
+                        return true;
+                    }
+                }
+                case LogChunkWriter.TABLE ->
+                        isWanted = table.equals(new UUID(in.getLong(), in.getLong()));
+                case LogChunkWriter.MUTATION -> {
+                    position += in.getLong();
+                    int length = in.getInt();
+                    if (isWanted && position > afterPosition) {
+                        visitor.mutation(content, in.position(), length);
+                    }
+                    in.position(in.position() + length);
+                }
+                default -> throw new IOException("A log chunk has an entry of type " + type);
+            }
+        }
+        return false;
+    }
+}

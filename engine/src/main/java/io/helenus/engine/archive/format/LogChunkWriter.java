@@ -1,0 +1,69 @@
+package io.helenus.engine.archive.format;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Collects mutations into one log chunk after the other. One thread.
+public final class LogChunkWriter {
+    static final int ARRIVAL = 1;
+    static final int TABLE = 2;
+    static final int MUTATION = 3;
+    static final int END = 4;
+
+    private final ByteWriter out = new ByteWriter();
+    private long from;
+    private long firstArrival;
+    private long lastPosition;
+    private long lastArrival;
+    private @Nullable UUID lastTable;
+
+    /// Begins an empty chunk.
+    ///
+    /// @param position where the previous chunk ends
+    public void begin(long position) {
+        out.clear();
+        from = position;
+        lastPosition = position;
+        lastTable = null;
+    }
+
+    public boolean isEmpty() {
+        return out.length() == 0;
+    }
+
+    public int bytes() {
+        return out.length();
+    }
+
+    /// Arrival times and positions must not decrease.
+    public void add(long arrival, UUID table, long position, byte[] array, int offset, int length) {
+        if (isEmpty()) {
+            firstArrival = arrival;
+        }
+        if (isEmpty() || arrival != lastArrival) {
+            out.writeByte(ARRIVAL).writeLong(arrival);
+            lastArrival = arrival;
+        }
+        if (!table.equals(lastTable)) {
+            out.writeByte(TABLE)
+                    .writeLong(table.getMostSignificantBits())
+                    .writeLong(table.getLeastSignificantBits());
+            lastTable = table;
+        }
+        // With equal writes these 13 bytes repeat, so compression removes them.
+        out.writeByte(MUTATION).writeLong(position - lastPosition).writeInt(length);
+        out.writeBytes(array, offset, length);
+        lastPosition = position;
+    }
+
+    LogChunk.Name name() {
+        return new LogChunk.Name(from, firstArrival);
+    }
+
+    /// @param to the position where the next chunk begins
+    byte[] finish(long to) {
+        out.writeByte(END).writeLong(to);
+        return Envelope.wrap(out.array(), out.length());
+    }
+}

@@ -1,0 +1,29 @@
+package io.helenus.engine.archive.read;
+
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// One SSTable or log chunk of one node, cut to what belongs to a [RestorePoint].
+public interface ArchivePart {
+    /// Receives data as the node stored it: with the source table's column ids, and counters as shards. The
+    /// arguments are valid during the call.
+    interface Sink {
+        /// @param cursor forward, and not stepped yet
+        void rows(RowCursor cursor) throws IOException;
+
+        void mutation(byte[] array, int offset, int length) throws IOException;
+    }
+
+    /// Unique within its restore point, and the same when that is resolved again.
+    String name();
+
+    /// What [#read] downloads.
+    long bytes();
+
+    /// Blocks.
+    ///
+    /// @param scratchDirectory exists; an SSTable is kept there during the call
+    /// @throws IOException if an object is missing or damaged; the message names it
+    void read(Path scratchDirectory, Sink sink) throws IOException;
+}

@@ -1,0 +1,153 @@
+package io.helenus.engine.archive.read;
+
+import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
+import io.helenus.engine.archive.format.ArchiveStore;
+import io.helenus.engine.archive.format.ArchiveStore.StoredChunk;
+import io.helenus.engine.archive.format.LogChunk;
+import io.helenus.engine.archive.format.TimelineId;
+import io.helenus.engine.backup.objects.SSTableObjects;
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.backup.objects.TransferListener;
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.file.SSTableCursor;
+import io.helenus.sstable.file.SSTableReader;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.TokensCursor;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// Finds the SSTables and log chunks that make up a replica, and reads them.
+///
+/// @param rawFiles without encryption, to write objects as they are stored
+/// @param files with encryption, to read them
+public record ArchiveParts(
+        ArchiveStore store,
+        SSTableObjects objects,
+        StorageFiles rawFiles,
+        StorageFiles files,
+        BlockCache cache) {
+    /// Token ranges with inclusive ends, ascending.
+    private static final class Tokens {
+        final long[] first;
+        final long[] last;
+
+        Tokens(List<TokenRange> ranges) {
+            first = ranges.stream().mapToLong(range -> range.left() + 1).toArray();
+            last = ranges.stream().mapToLong(TokenRange::right).toArray();
+        }
+
+        boolean contains(long token) {
+            int found = Arrays.binarySearch(last, token);
+            int range = found < 0 ? -found - 1 : found;
+            return range < last.length && token >= first[range];
+        }
+    }
+
+    List<ArchivePart> of(ReplicaState replica) throws IOException {
+        Tokens tokens = new Tokens(replica.ranges().ranges());
+        List<ArchivePart> parts = new ArrayList<>();
+        replica.files().stream()
+                .flatMap(set -> set.objects().stream())
+                .distinct()
+                .forEach(object -> parts.add(new SSTablePart(this, replica, object, tokens)));
+        long position = replica.base().position();
+        long logEnd = replica.timeline().head().logEnd();
+        if (position >= logEnd) {
+            return parts;
+        }
+        List<StoredChunk> chunks =
+                store.chunks(replica.timeline().id()).stream()
+                        .filter(chunk -> chunk.name().from() < logEnd)
+                        .toList();
+        if (chunks.isEmpty() || chunks.getFirst().name().from() > position) {
+            throw new IOException(
+                    "The log chunk with position %016x is missing from %slog/ in %s"
+                            .formatted(
+                                    position, replica.timeline().id().prefix(), store.location()));
+        }
+        for (int i = 0; i < chunks.size(); i++) {
+            StoredChunk chunk = chunks.get(i);
+            long next = i + 1 < chunks.size() ? chunks.get(i + 1).name().from() : logEnd;
+            if (next > position && chunk.name().firstArrival() <= replica.through()) {
+                parts.add(new LogPart(store, replica, chunk, next, tokens));
+            }
+        }
+        return parts;
+    }
+
+    private record SSTablePart(
+            ArchiveParts reader, ReplicaState replica, StoredObject object, Tokens tokens)
+            implements ArchivePart {
+        @Override
+        public String name() {
+            return replica.timeline().id().prefix() + object.sha256();
+        }
+
+        @Override
+        public long bytes() {
+            return object.bytes();
+        }
+
+        @Override
+        public void read(Path scratchDirectory, Sink sink) throws IOException {
+            Path path = scratchDirectory.resolve(replica.host() + "-" + object.sha256());
+            reader.rawFiles.delete(path);
+            reader.objects.download(object, reader.rawFiles, path, TransferListener.NONE);
+            try (SSTableReader sstable = SSTableReader.open(reader.files, path, reader.cache);
+                    RowCursor rows =
+                            new TokensCursor(
+                                    new SSTableCursor().openAll(sstable, false, ReadMode.SCAN),
+                                    tokens.first,
+                                    tokens.last)) {
+                sink.rows(rows);
+            } finally {
+                reader.rawFiles.delete(path);
+            }
+        }
+    }
+
+    /// @param next where the next chunk in the store begins
+    private record LogPart(
+            ArchiveStore store, ReplicaState replica, StoredChunk chunk, long next, Tokens tokens)
+            implements ArchivePart {
+        @Override
+        public String name() {
+            return ArchiveStore.key(replica.timeline().id(), chunk.name());
+        }
+
+        @Override
+        public long bytes() {
+            return chunk.bytes();
+        }
+
+        @Override
+        public void read(Path scratchDirectory, Sink sink) throws IOException {
+            TimelineId timeline = replica.timeline().id();
+            FileSet base = replica.base();
+            LogChunk log = store.chunk(timeline, chunk.name());
+            LogChunk.Visitor owned =
+                    (array, offset, length) -> {
+                        int key = MutationReader.partitionOffset(array, offset, length);
+                        if (tokens.contains(RowKeys.token(array, key))) {
+                            sink.mutation(array, offset, length);
+                        }
+                    };
+            if (!log.read(base.table(), base.position(), replica.through(), owned)
+                    && log.to() != next) {
+                throw new IOException(
+                        "Log chunk %s* is missing from %s"
+                                .formatted(
+                                        ArchiveStore.keyPrefix(timeline, log.to()),
+                                        store.location()));
+            }
+        }
+    }
+}

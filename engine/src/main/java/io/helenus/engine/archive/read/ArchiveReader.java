@@ -1,0 +1,182 @@
+package io.helenus.engine.archive.read;
+
+import io.helenus.engine.archive.format.ArchiveEvent.Definition;
+import io.helenus.engine.archive.format.ArchiveStore;
+import io.helenus.engine.archive.format.Catalog;
+import io.helenus.engine.archive.format.Head;
+import io.helenus.engine.archive.format.TimelineId;
+import io.helenus.engine.objectstore.ObjectNotFoundException;
+import io.helenus.engine.objectstore.ObjectStoreException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// Reads the archive of a location, and needs nothing else: the clusters that wrote it may be gone. Any thread; every
+/// method blocks.
+public final class ArchiveReader {
+    private final ArchiveStore store;
+    private final ArchiveParts parts;
+    private final Supplier<UUID> ownCluster;
+
+    /// Of the last read; a catalog is downloaded again only if its head names another version.
+    private volatile Map<TimelineId, Catalog> catalogs = Map.of();
+
+    private record Candidate(TableHistory history, ArchivedTable table) {}
+
+    /// @param ownCluster the id of the cluster whose table is meant if several clusters have one of that name
+    public ArchiveReader(ArchiveParts parts, Supplier<UUID> ownCluster) {
+        store = parts.store();
+        this.parts = parts;
+        this.ownCluster = ownCluster;
+    }
+
+    /// All tables of all clusters, also dropped ones.
+    public List<ArchivedTable> tables() throws IOException {
+        return histories(new ArrayList<>()).stream().map(TableHistory::describe).toList();
+    }
+
+    /// The table that had a name at a moment, with all that arrived in or before the moment's millisecond.
+    public RestorePoint resolve(String keyspace, String table, Instant moment)
+            throws IOException, NotRestorableException {
+        long millis = moment.toEpochMilli();
+        List<String> warnings = new ArrayList<>();
+        List<Candidate> named =
+                histories(warnings).stream()
+                        .filter(history -> history.isNamed(keyspace, table))
+                        .map(history -> new Candidate(history, history.describe()))
+                        .toList();
+        Candidate chosen = choose(named, keyspace + "." + table, moment, warnings);
+        KeyspaceSchema schema = chosen.history().definitionAt(millis).orElseThrow().decode();
+        TableSchema definition = Objects.requireNonNull(schema.table(table));
+        SourceSelection selection =
+                SourceSelection.of(chosen.history(), millis, definition.options().gcGraceSeconds());
+        List<ArchivePart> all = new ArrayList<>();
+        for (ReplicaState source : selection.sources()) {
+            all.addAll(parts.of(source));
+        }
+        warnings.addAll(selection.warnings());
+        return new RestorePoint(chosen.table(), schema, definition, all, warnings);
+    }
+
+    private Candidate choose(
+            List<Candidate> named, String name, Instant moment, List<String> unreadable)
+            throws NotRestorableException {
+        long millis = moment.toEpochMilli();
+        List<Candidate> own =
+                named.stream()
+                        .filter(each -> each.table().cluster().equals(ownCluster.get()))
+                        .filter(each -> each.history().definitionAt(millis).isPresent())
+                        .toList();
+        // A gap in the own table must not be filled with another cluster's.
+        List<Candidate> eligible = own.isEmpty() ? named : own;
+        List<Candidate> restorable =
+                eligible.stream()
+                        .filter(each ->
+                                each.table().windows().stream()
+                                        .anyMatch(window -> window.contains(millis)))
+                        .toList();
+        if (restorable.size() == 1) {
+            return restorable.getFirst();
+        }
+        String reason =
+                restorable.isEmpty()
+                        ? explain(eligible, millis)
+                        : "several other clusters had a table of that name then: "
+                                + restorable.stream().map(each -> each.table().cluster()).toList();
+        if (!unreadable.isEmpty()) {
+            reason += ". " + unreadable.getFirst();
+        }
+        throw new NotRestorableException(
+                "Cannot restore %s to %s: %s".formatted(name, moment, reason));
+    }
+
+    private String explain(List<Candidate> named, long millis) {
+        if (named.isEmpty()) {
+            return "the archive in %s has no such table (materialized views and system tables are not archived)"
+                    .formatted(store.location());
+        }
+        String windows =
+                named.stream()
+                        .flatMap(each -> each.table().windows().stream())
+                        .sorted(Comparator.comparing(ArchivedTable.Window::from))
+                        .map(ArchivedTable.Window::toString)
+                        .collect(Collectors.joining(", "));
+        String text =
+                windows.isEmpty()
+                        ? "it has no restorable window"
+                        : "the moment is outside the restorable window " + windows;
+        for (Candidate each : named) {
+            if (!each.history().definitionAt(millis).map(Definition::logged).orElse(true)) {
+                return text + "; keyspaces with durable_writes = false are not archived";
+            }
+            for (ArchivedTable.Gap gap : each.table().gaps()) {
+                if (gap.from().toEpochMilli() < millis && millis < gap.to().toEpochMilli()) {
+                    return "%s; it lies in a gap (%s)".formatted(text, gap.cause());
+                }
+            }
+        }
+        return text;
+    }
+
+    /// @param unreadable gets a message for each timeline that is damaged or has an unknown key, which must not hide
+    ///     the others
+    private List<TableHistory> histories(List<String> unreadable) throws IOException {
+        Map<TimelineId, Catalog> read = new LinkedHashMap<>();
+        List<TableHistory> tables = new ArrayList<>();
+        for (UUID cluster : store.clusters()) {
+            Map<TimelineId, Head> heads = new LinkedHashMap<>();
+            for (TimelineId id : store.timelines(cluster)) {
+                try {
+                    Head head = store.head(id).orElse(null);
+                    if (head != null) {
+                        read.put(id, catalog(id, head));
+                        heads.put(id, head);
+                    }
+                } catch (IOException e) {
+                    if (e instanceof ObjectStoreException
+                            && !(e instanceof ObjectNotFoundException)) {
+                        throw e;
+                    }
+                    unreadable.add(
+                            "The archive of node %s cannot be read: %s"
+                                    .formatted(id.host(), e.getMessage()));
+                }
+            }
+            List<StoredTimeline> timelines = new ArrayList<>();
+            heads.forEach((id, head) -> timelines.add(timeline(id, head, read)));
+            tables.addAll(TableHistory.allOf(timelines));
+        }
+        catalogs = read;
+        return tables;
+    }
+
+    private Catalog catalog(TimelineId id, Head head) throws IOException {
+        Catalog known = catalogs.get(id);
+        return known != null && known.version() == head.catalogVersion()
+                ? known
+                : store.catalog(id);
+    }
+
+    /// A timeline ends where its successor begins, even if a wrong clock has made it claim more.
+    private static StoredTimeline timeline(TimelineId id, Head head, Map<TimelineId, Catalog> all) {
+        Catalog catalog = Objects.requireNonNull(all.get(id));
+        long end =
+                all.values().stream()
+                        .filter(other -> other.timeline().cluster().equals(id.cluster()))
+                        .filter(other -> other.timeline().host().equals(id.host()))
+                        .mapToLong(Catalog::startedAt)
+                        .filter(startedAt -> startedAt > catalog.startedAt())
+                        .reduce(head.through(), Math::min);
+        return StoredTimeline.of(head, catalog, end);
+    }
+}

@@ -1,0 +1,37 @@
+package io.helenus.engine.archive.read;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A table of the archive, and the moments to which it can be restored.
+///
+/// @param droppedAt null if the archive knows of no drop
+/// @param keyspaceDropped whether its keyspace was dropped with it or later, even if that exists again
+/// @param windows oldest first
+/// @param gaps those between the windows
+public record ArchivedTable(
+        UUID cluster,
+        UUID id,
+        String keyspace,
+        String name,
+        @Nullable Instant droppedAt,
+        boolean keyspaceDropped,
+        List<Window> windows,
+        List<Gap> gaps) {
+    /// Restorable moments; both ends are included.
+    public record Window(Instant from, Instant to) {
+        boolean contains(long millis) {
+            return from.toEpochMilli() <= millis && millis <= to.toEpochMilli();
+        }
+
+        @Override
+        public String toString() {
+            return from + " to " + to;
+        }
+    }
+
+    /// The moments between the end of one window and the start of the next.
+    public record Gap(Instant from, Instant to, String cause) {}
+}

@@ -1,0 +1,17 @@
+package io.helenus.engine.archive.read;
+
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import java.util.List;
+
+/// A table as it was at one moment. Its content is the merge of all parts, in any order.
+///
+/// @param keyspace with its types and functions, and only this table
+/// @param parts in the same order as long as the archive does not change
+/// @param warnings about replicas whose writes may be missing
+public record RestorePoint(
+        ArchivedTable source,
+        KeyspaceSchema keyspace,
+        TableSchema table,
+        List<ArchivePart> parts,
+        List<String> warnings) {}

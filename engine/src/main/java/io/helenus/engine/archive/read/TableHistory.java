@@ -1,0 +1,201 @@
+package io.helenus.engine.archive.read;
+
+import io.helenus.engine.archive.format.ArchiveEvent;
+import io.helenus.engine.archive.format.ArchiveEvent.Definition;
+import io.helenus.engine.archive.format.ArchiveEvent.KeyspaceDrop;
+import io.helenus.engine.archive.format.ArchiveEvent.Members;
+import io.helenus.engine.archive.format.ArchiveEvent.SchemaEvent;
+import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
+import io.helenus.engine.archive.read.ArchivedTable.Gap;
+import io.helenus.engine.archive.read.ArchivedTable.Window;
+import io.helenus.engine.transfer.RangeSet;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// One table in all timelines of its cluster: its definitions, and the moments at which the timelines cover every
+/// token range.
+final class TableHistory {
+    /// A dropped table's id can be used again, also under another name.
+    private record Key(String keyspace, String name, UUID id) {
+        static final Comparator<Key> ORDER =
+                Comparator.comparing(Key::keyspace).thenComparing(Key::name).thenComparing(Key::id);
+
+        static Key of(Definition definition) {
+            return new Key(definition.keyspace(), definition.name(), definition.table());
+        }
+    }
+
+    private final Key key;
+    private final List<StoredTimeline> cluster;
+    private final List<TableTimeline> replicas = new ArrayList<>();
+    private final List<SchemaEvent> schemaEvents = new ArrayList<>();
+
+    private TableHistory(Key key, List<StoredTimeline> cluster) {
+        this.key = key;
+        this.cluster = cluster;
+    }
+
+    /// The tables in the timelines of one cluster, by name.
+    static List<TableHistory> allOf(List<StoredTimeline> cluster) {
+        TreeSet<Key> keys = new TreeSet<>(Key.ORDER);
+        for (StoredTimeline timeline : cluster) {
+            timeline.catalog().events(Definition.class).map(Key::of).forEach(keys::add);
+        }
+        List<TableHistory> tables =
+                keys.stream().map(key -> new TableHistory(key, cluster)).toList();
+        for (StoredTimeline timeline : cluster) {
+            Map<UUID, List<ArchiveEvent.OfTable>> events = timeline.catalog().byTable();
+            tables.forEach(
+                    table -> table.add(timeline, events.getOrDefault(table.key.id(), List.of())));
+        }
+        return tables;
+    }
+
+    private void add(StoredTimeline timeline, List<ArchiveEvent.OfTable> events) {
+        replicas.add(new TableTimeline(timeline, events, key.keyspace()));
+        for (ArchiveEvent.OfTable event : events) {
+            if (event instanceof SchemaEvent change) {
+                schemaEvents.add(change);
+            }
+        }
+    }
+
+    boolean isNamed(String keyspace, String name) {
+        return key.keyspace().equals(keyspace) && key.name().equals(name);
+    }
+
+    /// The newest definition that any node had applied by then; empty if the table did not exist.
+    Optional<Definition> definitionAt(long moment) {
+        return schemaEvents.stream()
+                .filter(event -> event.time() <= moment)
+                .max(Comparator.comparingLong(SchemaEvent::epoch))
+                .filter(this::isOwnDefinition)
+                .map(Definition.class::cast);
+    }
+
+    private boolean isOwnDefinition(SchemaEvent event) {
+        return event instanceof Definition definition && Key.of(definition).equals(key);
+    }
+
+    /// The epoch of the last drop of a table with this id up to a moment; 0 if there was none.
+    long lastDropEpoch(long moment) {
+        return drops().filter(drop -> drop.time() <= moment)
+                .mapToLong(TableDrop::epoch)
+                .max()
+                .orElse(0);
+    }
+
+    private Stream<TableDrop> drops() {
+        return schemaEvents.stream().filter(TableDrop.class::isInstance).map(TableDrop.class::cast);
+    }
+
+    /// The nodes of the cluster, in the newest state that any node had applied by then.
+    List<UUID> membersAt(long moment) {
+        return events(Members.class)
+                .filter(members -> members.time() <= moment)
+                .max(Comparator.comparingLong(Members::epoch))
+                .map(Members::hosts)
+                .orElse(List.of());
+    }
+
+    private <T extends ArchiveEvent> Stream<T> events(Class<T> type) {
+        return cluster.stream().flatMap(timeline -> timeline.catalog().events(type));
+    }
+
+    /// The state of each timeline that has one at or before a moment.
+    List<ReplicaState> statesAt(long moment) {
+        return replicas.stream()
+                .map(replica -> replica.stateAt(moment))
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    ArchivedTable describe() {
+        List<Window> windows = windows();
+        List<Gap> gaps = new ArrayList<>();
+        for (int i = 1; i < windows.size(); i++) {
+            gaps.add(gap(windows.get(i - 1).to(), windows.get(i).from()));
+        }
+        long lastEpoch =
+                schemaEvents.stream()
+                        .filter(this::isOwnDefinition)
+                        .mapToLong(SchemaEvent::epoch)
+                        .max()
+                        .orElseThrow();
+        Optional<Long> droppedAt =
+                drops().filter(drop -> drop.epoch() > lastEpoch)
+                        .map(TableDrop::time)
+                        .min(Comparator.naturalOrder());
+        return new ArchivedTable(
+                cluster.getFirst().id().cluster(),
+                key.id(),
+                key.keyspace(),
+                key.name(),
+                droppedAt.map(Instant::ofEpochMilli).orElse(null),
+                droppedAt.filter(this::isKeyspaceDroppedSince).isPresent(),
+                windows,
+                gaps);
+    }
+
+    private boolean isKeyspaceDroppedSince(long time) {
+        return events(KeyspaceDrop.class)
+                .anyMatch(drop -> drop.keyspace().equals(key.keyspace()) && drop.time() >= time);
+    }
+
+    private List<Window> windows() {
+        long[] boundaries =
+                replicas.stream()
+                        .flatMapToLong(TableTimeline::boundaries)
+                        .distinct()
+                        .sorted()
+                        .toArray();
+        List<Window> windows = new ArrayList<>();
+        int first = -1;
+        for (int i = 0; i < boundaries.length; i++) {
+            if (isRestorable(boundaries[i])) {
+                first = first < 0 ? i : first;
+            } else if (first >= 0) {
+                windows.add(
+                        new Window(
+                                Instant.ofEpochMilli(boundaries[first]),
+                                Instant.ofEpochMilli(boundaries[i] - 1)));
+                first = -1;
+            }
+        }
+        return windows;
+    }
+
+    private boolean isRestorable(long moment) {
+        return definitionAt(moment).filter(Definition::logged).isPresent()
+                && statesAt(moment).stream()
+                        .filter(state -> state.through() == moment)
+                        .map(ReplicaState::ranges)
+                        .reduce(RangeSet.EMPTY, RangeSet::plus)
+                        .equals(RangeSet.ALL);
+    }
+
+    private Gap gap(Instant from, Instant to) {
+        List<String> causes =
+                replicas.stream()
+                        .flatMap(each -> each.gapCauses(from.toEpochMilli(), to.toEpochMilli()))
+                        .distinct()
+                        .toList();
+        String cause;
+        if (definitionAt(from.toEpochMilli() + 1).isEmpty()) {
+            cause = "the table was dropped";
+        } else if (causes.isEmpty()) {
+            cause = "no replica of some token ranges has uploaded this period";
+        } else {
+            cause = String.join("; ", causes);
+        }
+        return new Gap(from, to, cause);
+    }
+}

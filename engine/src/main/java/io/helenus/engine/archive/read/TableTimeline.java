@@ -1,0 +1,104 @@
+package io.helenus.engine.archive.read;
+
+import io.helenus.engine.archive.format.ArchiveEvent;
+import io.helenus.engine.archive.format.ArchiveEvent.Definition;
+import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
+import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
+import io.helenus.engine.archive.format.ArchiveEvent.Ranges;
+import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
+import io.helenus.engine.archive.format.ArchiveEvent.TableGap;
+import io.helenus.engine.transfer.RangeSet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// What one timeline has of one table.
+final class TableTimeline {
+    private final StoredTimeline timeline;
+    private final List<ArchiveEvent.OfTable> events;
+    private final List<Ranges> ranges;
+
+    TableTimeline(StoredTimeline timeline, List<ArchiveEvent.OfTable> events, String keyspace) {
+        this.timeline = timeline;
+        this.events = events;
+        ranges = timeline.ranges().getOrDefault(keyspace, List.of());
+    }
+
+    /// The times at which the completeness or the ranges of [#stateAt] can change.
+    LongStream boundaries() {
+        return LongStream.concat(
+                Stream.concat(events.stream(), ranges.stream()).mapToLong(ArchiveEvent::time),
+                LongStream.of(timeline.end() + 1));
+    }
+
+    /// The node's replica at a moment or, if the timeline lacks that moment, at the last one before that it has.
+    ///
+    /// @return null if it has none, or if the replica was truncated or dropped since
+    @Nullable ReplicaState stateAt(long moment) {
+        long limit = Math.min(moment, timeline.end());
+        long through = limit;
+        long epoch = 0;
+        List<FileSet> files = new ArrayList<>();
+        for (ArchiveEvent.OfTable event : events) {
+            if (event.time() > limit) {
+                break;
+            }
+            if (event instanceof FileSet set && set.isUploaded()) {
+                if (set.isBase()) {
+                    files = new ArrayList<>(List.of(set));
+                    through = limit;
+                } else if (!files.isEmpty() && through == limit) {
+                    files.add(set);
+                }
+            } else if (event instanceof Definition definition) {
+                epoch = definition.epoch();
+            } else if (event instanceof TableDrop || isFileSet(event, FileSet.Kind.RESET)) {
+                files.clear();
+            } else if (event instanceof TableGap || isFileSet(event, FileSet.Kind.IMPORT)) {
+                through = Math.min(through, event.time() - 1);
+            }
+        }
+        return files.isEmpty()
+                ? null
+                : new ReplicaState(
+                        timeline, epoch, files, through, lastUp(through), rangesAt(through));
+    }
+
+    private static boolean isFileSet(ArchiveEvent event, FileSet.Kind kind) {
+        return event instanceof FileSet set && set.kind() == kind;
+    }
+
+    private long lastUp(long moment) {
+        for (Downtime down : timeline.downtimes()) {
+            if (down.since() < moment && moment < down.time()) {
+                return down.since();
+            }
+        }
+        return moment;
+    }
+
+    private RangeSet rangesAt(long moment) {
+        RangeSet owned = RangeSet.EMPTY;
+        for (Ranges change : ranges) {
+            owned = change.time() <= moment ? change.ranges() : owned;
+        }
+        return owned;
+    }
+
+    /// What this timeline records as the reason for lacking moments after `from`, up to `to`.
+    Stream<String> gapCauses(long from, long to) {
+        List<String> causes = new ArrayList<>();
+        for (ArchiveEvent.OfTable event : events) {
+            if (event instanceof TableGap gap && from < gap.time() && gap.time() <= to) {
+                causes.add(gap.cause());
+            }
+        }
+        long startedAt = timeline.catalog().startedAt();
+        if (from <= startedAt && startedAt <= to) {
+            causes.add(timeline.catalog().cause());
+        }
+        return causes.stream().map(cause -> "node %s: %s".formatted(timeline.id().host(), cause));
+    }
+}

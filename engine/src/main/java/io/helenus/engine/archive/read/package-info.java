@@ -1,0 +1,23 @@
+/// Reads the archive for a point-in-time restore. `ArchiveReader` is the entry point; it blocks, on any thread.
+///
+/// | class | job |
+/// |---|---|
+/// | `TableTimeline` | one node's replica of a table at a moment (`ReplicaState`): last base, imports, log |
+/// | `TableHistory` | a table over all nodes: its definitions, windows and gaps |
+/// | `SourceSelection` | which replicas are merged, and in which token ranges |
+/// | `ArchiveParts` | downloads and filters their SSTables and log chunks |
+///
+/// A moment is restorable if every token range has a replica whose timeline is complete at that moment. A node that was
+/// down then is complete once it has returned and uploaded the rest of its log.
+///
+/// Each replica contributes only the ranges that it owned. A stale replica is merged as far as it goes, except:
+///
+/// | case | what is left out |
+/// |---|---|
+/// | its node had been removed, or a later timeline of that node has the table | all of it |
+/// | the table was truncated or dropped after its state | all of it |
+/// | another replica has SSTables from more than `gc_grace_seconds` after its state | the ranges of that replica |
+@NullMarked
+package io.helenus.engine.archive.read;
+
+import org.jspecify.annotations.NullMarked;
