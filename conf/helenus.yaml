@@ -483,3 +483,6 @@
 # backup_interval: 0s
 # backup_retention: 7d
 # backup_throughput: 64MiB/s
+
+# The disk cache for the blocks of SSTables in cold storage (tools/COLD_STORAGE.md), in the data directory.
+# cold_storage_cache_size: 1GiB

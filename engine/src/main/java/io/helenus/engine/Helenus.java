@@ -111,6 +111,7 @@ public final class Helenus implements AutoCloseable {
         NodeOptions options = options(settings, nativeAddress, death);
         NodeFiles files =
                 NodeFiles.nio()
+                        .withColdStorage(options, settings)
                         .withEncryption(options, settings.encryption())
                         .withLocation(settings);
         return new Helenus(Node.start(options, clock, files));

@@ -194,9 +194,10 @@ public final class ColdStorage {
                 pass.moved++;
                 moved.increment();
                 LOG.info(
-                        "Table {}: moved {} to cold storage; {} of its {} bytes stay local",
+                        "Table {}: moved {} to cold storage as {}; {} of its {} bytes stay local",
                         sstable.table(),
                         name(sstable),
+                        objectKey(sstable),
                         sstable.localBytes(),
                         sstable.file().bytes());
             }
@@ -217,6 +218,11 @@ public final class ColdStorage {
 
     private static String name(SSTable sstable) {
         return sstable.file().fileName();
+    }
+
+    private static String objectKey(SSTable sstable) {
+        StoredObject object = SSTableMover.objectOf(sstable);
+        return object == null ? "an object that is no longer used" : object.key();
     }
 
     private static String describe(Exception failure) {

@@ -27,9 +27,14 @@ final class BackupSettings {
     final Setting<Long> throughput =
             new Setting<>(
                     "backup_throughput", ValueKind.rates(0, 1_000_000 * MIB, KIB), _ -> 64 * MIB);
+    final Setting<Long> coldCacheSize =
+            new Setting<>(
+                    "cold_storage_cache_size",
+                    ValueKind.sizes(4 * MIB, 262_144 * MIB, 1),
+                    _ -> 1_024 * MIB);
 
     List<Setting<?>> all() {
-        return List.of(location, interval, retention, throughput);
+        return List.of(location, interval, retention, throughput, coldCacheSize);
     }
 
     /// Adds the problems of settings that depend on each other.

@@ -487,6 +487,11 @@ public final class Settings {
         return values.get(Setting.BACKUP.location);
     }
 
+    /// The size of the disk cache of cold SSTables.
+    public long coldCacheBytes() {
+        return values.get(Setting.BACKUP.coldCacheSize);
+    }
+
     /// The time between scheduled backups; zero for no schedule.
     public Duration backupInterval() {
         return values.get(Setting.BACKUP.interval);

@@ -37,6 +37,7 @@ import io.helenus.engine.monitoring.MetricsRoute;
 import io.helenus.engine.monitoring.Readiness;
 import io.helenus.engine.monitoring.sources.NodeSources;
 import io.helenus.engine.node.backup.BackupWiring;
+import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.tables.IndexTableSource;
 import io.helenus.engine.node.tables.MetricRows;
@@ -119,6 +120,7 @@ public final class Node implements AutoCloseable {
     private @Nullable NodeAccess access;
     private @Nullable NodeAdmin admin;
     private @Nullable BackupWiring backups;
+    private @Nullable NodeColdStorage cold;
     private @Nullable NodeMetadata metadata;
     private volatile @Nullable RepairService repairs;
 
@@ -261,6 +263,7 @@ public final class Node implements AutoCloseable {
         NodeAdmin server = newAdmin(opened);
         boolean alone = startInternode(opened, placed, handoff, coordinator, viewBuilds);
         upkeep.finishBatches(coordinator);
+        upkeep.moveColdSSTables(newColdStorage(opened, metrics));
         startViewBuilds(opened, coordinator, viewBuilds, checks);
         TraceSampling sampling = new TraceSampling(opened.random());
         newClients(opened, newTraced(queries, definitions, threads, timeUuids, sampling));
@@ -364,6 +367,20 @@ public final class Node implements AutoCloseable {
                     viewBuilds.imported(table);
                     checks.imported(table);
                 });
+    }
+
+    private NodeColdStorage newColdStorage(OpenedNode opened, NodeMetrics metrics) {
+        NodeColdStorage made =
+                new NodeColdStorage(
+                        files,
+                        opened.stored().engine(),
+                        opened.agreed().service(),
+                        opened.compacting().compactions(),
+                        nanoTime,
+                        wallMicros);
+        cold = parts.add("cold storage", made);
+        metrics.registry().register(made::collect);
+        return made;
     }
 
     private NodeRepair newRepair(OpenedNode opened, Coordinator coordinator) throws IOException {
@@ -722,6 +739,7 @@ public final class Node implements AutoCloseable {
                         NodeEncryption.routes(files, options, engine),
                         access().routes(),
                         Objects.requireNonNull(backups).routes(),
+                        Objects.requireNonNull(cold).routes(),
                         new MetricsRoute(metrics.registry()).routes(),
                         SlowQueryRoutes.of(metrics.slowQueries()),
                         new GuardrailRoutes(guardrails, GuardrailSettings::parse).routes(),

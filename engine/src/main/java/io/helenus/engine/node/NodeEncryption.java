@@ -25,7 +25,9 @@ final class NodeEncryption {
                 encryption.storage(),
                 encryption.log(),
                 directory -> encryption.metadata(directory, files.metadata().in(directory)),
-                encryption);
+                encryption,
+                files.location(),
+                files.cold());
     }
 
     private static EncryptionAtRest create(

@@ -2,11 +2,13 @@ package io.helenus.engine.node;
 
 import io.helenus.commitlog.files.LogFiles;
 import io.helenus.commitlog.files.NioLogFiles;
+import io.helenus.engine.cold.ObjectReferences;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.encryption.EncryptionAtRest;
 import io.helenus.engine.encryption.EncryptionOptions;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.NioMetadataFiles;
+import io.helenus.engine.node.backup.ColdLayer;
 import io.helenus.engine.node.backup.NodeLocation;
 import io.helenus.engine.objectstore.StoreLocation;
 import io.helenus.engine.storage.files.NioStorageFiles;
@@ -20,22 +22,16 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param encryption that these file systems apply; null if the node has no keys and no encrypted files
 /// @param location null without `backup_location`
+/// @param cold the layer of `storage` that reads cold SSTables; null if the node cannot have any
 public record NodeFiles(
         StorageFiles storage,
         LogFiles log,
         Metadata metadata,
         @Nullable EncryptionAtRest encryption,
-        @Nullable NodeLocation location) {
-    public NodeFiles(
-            StorageFiles storage,
-            LogFiles log,
-            Metadata metadata,
-            @Nullable EncryptionAtRest encryption) {
-        this(storage, log, metadata, encryption, null);
-    }
-
+        @Nullable NodeLocation location,
+        @Nullable ColdLayer cold) {
     public NodeFiles(StorageFiles storage, LogFiles log, Metadata metadata) {
-        this(storage, log, metadata, null);
+        this(storage, log, metadata, null, null, null);
     }
 
     /// Where metadata lies.
@@ -43,6 +39,17 @@ public record NodeFiles(
     public interface Metadata {
         /// The files of a directory, which is made if it is not there.
         MetadataFiles in(Path directory) throws IOException;
+    }
+
+    /// These file systems with cold storage, if the node has `backup_location` or has used it for that. Applied before
+    /// the encryption.
+    public NodeFiles withColdStorage(NodeOptions options, Settings settings) throws IOException {
+        if (settings.backupLocation().isEmpty()
+                && !storage.exists(options.dataDirectory().resolve(ObjectReferences.DIRECTORY))) {
+            return this;
+        }
+        ColdLayer layer = new ColdLayer(settings, storage, options.cluster().timeouts().read());
+        return new NodeFiles(layer.files(), log, metadata, encryption, location, layer);
     }
 
     /// These file systems with encryption at rest around them, if the node needs it. Loads the keys.
@@ -62,7 +69,8 @@ public record NodeFiles(
                 log,
                 metadata,
                 encryption,
-                NodeLocation.open(wanted, settings, storage, encryption));
+                NodeLocation.open(wanted, settings, storage, encryption),
+                cold);
     }
 
     public static NodeFiles nio() {

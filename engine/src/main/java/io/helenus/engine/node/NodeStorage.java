@@ -22,6 +22,7 @@ import io.helenus.engine.storage.StorageEnvironment;
 import io.helenus.engine.storage.StorageListener;
 import io.helenus.engine.storage.StorageOptions;
 import io.helenus.engine.storage.files.ReadTurns;
+import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -93,6 +94,10 @@ final class NodeStorage {
         // Housekeeping takes about a microsecond for each new block; another thread would cost
         // more.
         BlockCache cache = new BlockCache(options.blockCacheBytes(), Runnable::run);
+        StorageFiles inTurns =
+                files.cold() == null // whose layer has the turns below it
+                        ? ReadTurns.of(files.storage(), options.readerThreads())
+                        : files.storage();
         StorageEngine engine =
                 new StorageEngine(
                         new StorageOptions(
@@ -100,12 +105,7 @@ final class NodeStorage {
                                 options.memtableBytes(),
                                 Math.max(SCAN_BYTES_MIN, options.blockCacheBytes() / SCAN_SHARE)),
                         new StorageEnvironment(
-                                ReadTurns.of(files.storage(), options.readerThreads()),
-                                nanoTime,
-                                wallMicros,
-                                threads.storage(),
-                                random,
-                                events),
+                                inTurns, nanoTime, wallMicros, threads.storage(), random, events),
                         cache);
         engine.setBackingUp(options.operations().incrementalBackups());
         return new NodeStorage(

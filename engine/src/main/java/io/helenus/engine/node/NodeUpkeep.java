@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.clock.ClockWatch;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.metrics.NodeMetrics;
+import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +19,7 @@ final class NodeUpkeep {
     private static final long ROOM_MILLIS = 200;
 
     private static final long EXPIRY_MILLIS = 10_000;
+    private static final long COLD_MILLIS = 5_000;
     private static final long METRICS_MILLIS = 5_000;
 
     private final NodeThreads threads;
@@ -40,6 +42,10 @@ final class NodeUpkeep {
                 EXPIRY_MILLIS,
                 "snapshots",
                 () -> threads.storage().execute(() -> deleteExpired(engine)));
+    }
+
+    void moveColdSSTables(NodeColdStorage cold) {
+        repeat(COLD_MILLIS, "cold storage", cold::tick);
     }
 
     void finishBatches(Coordinator coordinator) {

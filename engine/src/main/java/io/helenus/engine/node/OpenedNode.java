@@ -169,6 +169,9 @@ record OpenedNode(
     /// Which no other node may use meanwhile.
     private static void takeDirectories(NodeOptions options, NodeFiles files, NodeParts parts)
             throws IOException {
+        if (files.cold() != null) {
+            parts.add("cold storage reads", files.cold());
+        }
         if (files.location() != null) {
             parts.add("object store", files.location());
         }

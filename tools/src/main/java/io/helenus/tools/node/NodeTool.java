@@ -106,6 +106,8 @@ import picocli.CommandLine.Spec;
             SSTableCommands.Recompress.class,
             SSTableCommands.GetSSTables.class,
             SSTableCommands.DataPaths.class,
+            SSTableCommands.ColdStatus.class,
+            SSTableCommands.MoveCold.class,
             DamageCommands.Damaged.class,
             DamageCommands.Recheck.class,
             EncryptionCommands.Status.class,

@@ -1,0 +1,94 @@
+package io.helenus.engine.node.backup;
+
+import io.helenus.engine.cold.ObjectReferences;
+import io.helenus.engine.cold.files.ChunkCache;
+import io.helenus.engine.cold.files.ChunkFetcher;
+import io.helenus.engine.cold.files.ChunkSource;
+import io.helenus.engine.cold.files.ColdFiles;
+import io.helenus.engine.cold.files.ReaderThreads;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.fairness.ReadSlot;
+import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.objectstore.ObjectStore;
+import io.helenus.engine.objectstore.RetryPolicy;
+import io.helenus.engine.objectstore.StoreLocation;
+import io.helenus.engine.storage.files.ReadTurns;
+import io.helenus.engine.storage.files.StorageFiles;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// The read path of cold storage on one node: its file system, its cache, and a store client with short timeouts.
+public final class ColdLayer implements AutoCloseable {
+    private static final Duration BACKGROUND_TIMEOUT = Duration.ofMinutes(1);
+
+    private final ColdFiles files;
+    private final ChunkCache cache;
+    private final @Nullable ObjectStore store;
+    private final @Nullable ChunkFetcher fetcher;
+
+    /// @param requestNanos the longest wait of a thread that serves a client
+    private record Waits(long requestNanos) implements ReaderThreads {
+        @Override
+        public long timeoutNanos() {
+            return NodeThreads.isServingRequest() ? requestNanos : BACKGROUND_TIMEOUT.toNanos();
+        }
+
+        @Override
+        public void whileWaiting(Runnable wait) {
+            ReadSlot.releaseDuring(() -> NodeThreads.replacedDuring(wait));
+        }
+    }
+
+    /// Does no I/O.
+    ///
+    /// @param disk the node's file system
+    /// @param readTimeout of requests
+    public ColdLayer(Settings settings, StorageFiles disk, Duration readTimeout) {
+        // Below this layer, so that a read holds no turn while it waits for the store.
+        StorageFiles inTurns = ReadTurns.of(disk, settings.concurrentReads());
+        Path directory = settings.dataDirectory().resolve(ObjectReferences.DIRECTORY);
+        cache = new ChunkCache(inTurns, directory.resolve("cache"), settings.coldCacheBytes());
+        StoreLocation location = settings.backupLocation().orElse(null);
+        store = location == null ? null : ObjectStores.open(location, RetryPolicy.INTERACTIVE);
+        // A coordinator whose own read fails asks the replicas: both waits fit in the request's
+        // timeout, so the client gets the cause.
+        Waits waits = new Waits(readTimeout.toNanos() * 2 / 5);
+        fetcher =
+                store == null
+                        ? null
+                        : new ChunkFetcher(
+                                NodeLocation.objectsIn(store),
+                                cache,
+                                NodeThreads.virtualThreadPerTask("helenus-cold-fetch"),
+                                waits);
+        files =
+                new ColdFiles(
+                        inTurns,
+                        fetcher == null
+                                ? ChunkSource.unavailable("backup_location is not set on this node")
+                                : fetcher);
+    }
+
+    public ColdFiles files() {
+        return files;
+    }
+
+    ChunkCache cache() {
+        return cache;
+    }
+
+    void collect(MetricSnapshot out) {
+        if (fetcher != null) {
+            fetcher.collect(out);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (store != null) {
+            store.close();
+        }
+    }
+}

@@ -1,0 +1,112 @@
+package io.helenus.engine.node.backup;
+
+import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cold.ColdEnvironment;
+import io.helenus.engine.cold.ColdStorage;
+import io.helenus.engine.cold.ColdStorageRoutes;
+import io.helenus.engine.cold.ObjectReferences;
+import io.helenus.engine.cold.SSTableMover;
+import io.helenus.engine.cold.files.StubWriter;
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.encryption.EncryptionAtRest;
+import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.node.NodeFiles;
+import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.repair.RepairTopology;
+import io.helenus.engine.storage.StorageEngine;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A node's [ColdStorage] and its thread. A node without `backup_location` has one too, to report the tables that want it.
+public final class NodeColdStorage implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeColdStorage.class);
+
+    /// A pass that still waits for the store then fails when the store is closed.
+    private static final long END_SECONDS = 2;
+
+    private final ExecutorService thread = NodeThreads.unbounded(1, "helenus-cold-storage");
+    private final @Nullable ColdLayer layer;
+    private final ColdStorage service;
+
+    public NodeColdStorage(
+            NodeFiles files,
+            StorageEngine storage,
+            ClusterMetadata cluster,
+            Compactions compactions,
+            LongSupplier nanoTime,
+            LongSupplier wallMicros) {
+        layer = files.cold();
+        service =
+                new ColdStorage(
+                        new ColdEnvironment(
+                                storage,
+                                new RepairTopology(cluster::current, cluster.hostId()),
+                                compactions,
+                                mover(files, cluster.hostId()),
+                                thread,
+                                nanoTime,
+                                wallMicros));
+        ColdLayer installed = layer;
+        if (installed != null) {
+            thread.execute(() -> loadCache(installed));
+        }
+    }
+
+    private static @Nullable SSTableMover mover(NodeFiles files, UUID hostId) {
+        NodeLocation location = files.location();
+        ColdLayer layer = files.cold();
+        if (location == null || layer == null) {
+            return null;
+        }
+        EncryptionAtRest encryption = files.encryption();
+        return new SSTableMover(
+                location.objects(),
+                location.uploader(),
+                new ObjectReferences(
+                        location.objects(),
+                        layer.files(),
+                        layer.cache(),
+                        location.settings().dataDirectory(),
+                        hostId),
+                layer.files(),
+                encryption == null ? StubWriter.Decryption.NONE : encryption::decrypt,
+                location.settings().freeSpaceMin());
+    }
+
+    private static void loadCache(ColdLayer layer) {
+        try {
+            layer.cache().load();
+        } catch (IOException e) {
+            LOG.warn("Cannot list the cold storage cache: {}", e.toString());
+        }
+    }
+
+    public void tick() {
+        service.tick();
+    }
+
+    public List<AdminRoute> routes() {
+        return new ColdStorageRoutes(service).routes();
+    }
+
+    public void collect(MetricSnapshot out) {
+        service.collect(out);
+        if (layer != null) {
+            layer.collect(out);
+        }
+    }
+
+    @Override
+    public void close() {
+        service.close();
+        thread.shutdown();
+        NodeThreads.awaitEnd(thread, END_SECONDS);
+    }
+}
