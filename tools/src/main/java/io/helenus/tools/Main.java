@@ -26,7 +26,7 @@ public final class Main {
         CONFIG("Check a helenus.yaml or cassandra.yaml without starting a node."),
         SECURITY("Create the certificates and settings of a secure cluster."),
         ENCRYPTION("Create keys for encryption at rest; read encrypted files."),
-        BENCH("Generate load. Not available yet.");
+        BENCH("Generate load on a CQL server and measure it.");
 
         private final String summary;
 
@@ -49,7 +49,7 @@ public final class Main {
                 case CONFIG -> new ConfigCommand();
                 case SECURITY -> new SecurityCommand();
                 case ENCRYPTION -> new EncryptionCommand();
-                case BENCH -> new UnavailableCommand(text());
+                case BENCH -> new BenchLaunch();
             };
         }
 

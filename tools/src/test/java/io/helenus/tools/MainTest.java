@@ -43,7 +43,7 @@ class MainTest {
                 new Call(List.of("bulk"), 2, "", "helenus bulk: a command is missing"),
                 new Call(List.of("cluster"), 2, "", "start, status, kill, restart, pause, resume"),
                 new Call(List.of("help", "cluster"), 0, "Usage: helenus cluster ACTION", ""),
-                new Call(List.of("bench"), 2, "", "helenus bench is not available yet."),
+                new Call(List.of("bench"), 2, "", "helenus bench: a workload is missing"),
                 new Call(List.of("sstable"), 2, "", "dump, stats, verify or scrub is missing"),
                 new Call(
                         List.of("sstable", "verify", "/none"),

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Ctrl-C and SIGTERM interrupt the thread that works, and wait until it has tidied up and said so. The
 /// process then ends as one that the signal has ended: with 130 or 143.
-final class Interruption implements AutoCloseable {
+public final class Interruption implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 10;
 
     private final CountDownLatch tidy = new CountDownLatch(1);
@@ -28,7 +28,7 @@ final class Interruption implements AutoCloseable {
     }
 
     /// Of the calling thread.
-    static Interruption begin() {
+    public static Interruption begin() {
         Interruption begun = new Interruption(Thread.currentThread());
         if (begun.hook != null) {
             Runtime.getRuntime().addShutdownHook(begun.hook);

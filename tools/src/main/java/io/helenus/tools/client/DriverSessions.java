@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.CqlSessionBuilder;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.DriverConfigLoader;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import com.datastax.oss.driver.internal.core.loadbalancing.DcInferringLoadBalancingPolicy;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.client.DriverErrors;
@@ -12,6 +13,7 @@ import io.helenus.shell.client.DriverSecurity;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /// Opens sessions of the Java driver. The local data centre is that of the contact point.
 public final class DriverSessions {
@@ -24,7 +26,17 @@ public final class DriverSessions {
     /// @throws IOException with one line that names the node and the cause
     public static CqlSession connect(
             InetSocketAddress node, ClientSecurity security, Duration timeout) throws IOException {
-        DriverConfigLoader config =
+        return connect(node, security, timeout, _ -> {});
+    }
+
+    /// @param overrides changes the driver's options
+    public static CqlSession connect(
+            InetSocketAddress node,
+            ClientSecurity security,
+            Duration timeout,
+            Consumer<ProgrammaticDriverConfigLoaderBuilder> overrides)
+            throws IOException {
+        ProgrammaticDriverConfigLoaderBuilder config =
                 DriverConfigLoader.programmaticBuilder()
                         .withDuration(DefaultDriverOption.REQUEST_TIMEOUT, timeout)
                         // A node that comes back is found before a page is given up.
@@ -43,11 +55,11 @@ public final class DriverSessions {
                         .withInt(DefaultDriverOption.NETTY_ADMIN_SHUTDOWN_TIMEOUT, 1000)
                         .withClass(
                                 DefaultDriverOption.LOAD_BALANCING_POLICY_CLASS,
-                                DcInferringLoadBalancingPolicy.class)
-                        .build();
+                                DcInferringLoadBalancingPolicy.class);
+        overrides.accept(config);
         try {
             CqlSessionBuilder builder =
-                    CqlSession.builder().addContactPoint(node).withConfigLoader(config);
+                    CqlSession.builder().addContactPoint(node).withConfigLoader(config.build());
             DriverSecurity.configure(
                     builder, security.username(), security.password(), security.tls());
             return builder.build();
