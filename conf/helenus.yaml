@@ -486,3 +486,17 @@
 
 # The disk cache for the blocks of SSTables in cold storage (tools/COLD_STORAGE.md), in the data directory.
 # cold_storage_cache_size: 1GiB
+
+# How far back RESTORE TABLE can go, at least (tools/RESTORE.md). With a backup_location, each node archives its
+# writes continuously; 0s turns that off.
+# archive_retention: 7d
+
+# How often the archive takes a new base of each table. A restore replays the commit log since the last base.
+# archive_base_interval: 1d
+
+# How often the commit log is uploaded. The loss of all nodes loses at most this period and one upload's duration.
+# archive_upload_interval: 15s
+
+# Disk space for commit log segments and SSTables that wait for their upload. Beyond it, or beyond half of the
+# free space, the node releases them and records a gap in the archive.
+# archive_max_backlog: 8GiB

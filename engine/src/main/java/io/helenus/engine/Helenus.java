@@ -17,6 +17,7 @@ import io.helenus.engine.node.Node;
 import io.helenus.engine.node.NodeFiles;
 import io.helenus.engine.node.NodeOptions;
 import io.helenus.engine.node.OperationsOptions;
+import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.query.BatchLimits;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.RequestHandler;
@@ -308,6 +309,11 @@ public final class Helenus implements AutoCloseable {
     /// The node's storage, for tools and tests in this process.
     public StorageEngine storage() {
         return node.storage();
+    }
+
+    /// The node's archive, if it has one, for tools and tests in this process.
+    public Optional<NodeArchive> archive() {
+        return node.archive();
     }
 
     /// Answers what is under way, ends all threads and closes all files. Idempotent.

@@ -73,9 +73,14 @@ public final class Archiver {
 
     private void tick() {
         if (!isStopped) {
-            monitor.wake();
+            var _ = check();
             environment.timer().after(Math.min(TICK_NANOS_MAX, uploadIntervalNanos), this::tick);
         }
+    }
+
+    /// Starts the uploads that are due, and enforces the limit of the backlog.
+    CompletableFuture<Void> check() {
+        return monitor.run();
     }
 
     private void monitor() throws IOException {
@@ -96,8 +101,8 @@ public final class Archiver {
         backlog.enforceLimit(timeline);
     }
 
-    /// Uploads the log, then pending SSTables and the bases that are due, and expires what is due. A timer calls it.
-    public CompletableFuture<Void> maintain() {
+    /// Uploads the log, then pending SSTables and the bases that are due, and expires what is due.
+    CompletableFuture<Void> maintain() {
         return log.run().thenCompose(_ -> CompletableFuture.allOf(imports.run(), bases.run()));
     }
 

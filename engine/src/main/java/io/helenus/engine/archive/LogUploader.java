@@ -92,7 +92,7 @@ final class LogUploader implements Worker.Task {
     /// False if the store has lost the timeline, or the data directory has been replaced by an older copy.
     private boolean matchesStore(Timeline timeline) throws IOException {
         Progress progress = timeline.progress();
-        if (progress.hasUploaded() && !store.hasCatalog(timeline.id())) {
+        if (progress.hasUploaded() && store.hasLost(timeline.id())) {
             return false;
         }
         return timeline.uploadedCatalog() != null

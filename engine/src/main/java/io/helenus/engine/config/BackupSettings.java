@@ -1,5 +1,6 @@
 package io.helenus.engine.config;
 
+import io.helenus.engine.archive.ArchiveOptions;
 import io.helenus.engine.objectstore.StoreLocation;
 import java.time.Duration;
 import java.util.List;
@@ -33,8 +34,46 @@ final class BackupSettings {
                     ValueKind.sizes(4 * MIB, 262_144 * MIB, 1),
                     _ -> 1_024 * MIB);
 
+    private final Setting<Duration> archiveRetention =
+            new Setting<>(
+                    "archive_retention",
+                    ValueKind.durations(Duration.ZERO, Duration.ofDays(3650)),
+                    _ -> Duration.ofDays(7));
+    private final Setting<Duration> archiveBaseInterval =
+            new Setting<>(
+                    "archive_base_interval",
+                    ValueKind.durations(Duration.ofSeconds(1), Duration.ofDays(365)),
+                    _ -> Duration.ofDays(1));
+    private final Setting<Duration> archiveUploadInterval =
+            new Setting<>(
+                    "archive_upload_interval",
+                    ValueKind.durations(Duration.ofMillis(100), Duration.ofHours(1)),
+                    _ -> Duration.ofSeconds(15));
+    private final Setting<Long> archiveBacklog =
+            new Setting<>(
+                    "archive_max_backlog",
+                    ValueKind.sizes(MIB, 16_777_216 * MIB, 1),
+                    _ -> 8_192 * MIB);
+
+    ArchiveOptions archive(SettingValues values) {
+        return new ArchiveOptions(
+                values.get(archiveRetention),
+                values.get(archiveBaseInterval),
+                values.get(archiveUploadInterval),
+                values.get(archiveBacklog));
+    }
+
     List<Setting<?>> all() {
-        return List.of(location, interval, retention, throughput, coldCacheSize);
+        return List.of(
+                location,
+                interval,
+                retention,
+                throughput,
+                coldCacheSize,
+                archiveRetention,
+                archiveBaseInterval,
+                archiveUploadInterval,
+                archiveBacklog);
     }
 
     /// Adds the problems of settings that depend on each other.

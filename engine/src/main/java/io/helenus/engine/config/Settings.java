@@ -1,6 +1,7 @@
 package io.helenus.engine.config;
 
 import io.helenus.commitlog.CommitLogOptions;
+import io.helenus.engine.archive.ArchiveOptions;
 import io.helenus.engine.audit.AuditOptions;
 import io.helenus.engine.auth.AuthorizerOptions;
 import io.helenus.engine.authentication.AuthenticationOptions;
@@ -505,6 +506,11 @@ public final class Settings {
     /// The limit on a node's uploads for backups; 0 for none.
     public long backupBytesPerSecond() {
         return values.get(Setting.BACKUP.throughput);
+    }
+
+    /// The `archive_` settings, which apply with a `backup_location`.
+    public ArchiveOptions archive() {
+        return Setting.BACKUP.archive(values);
     }
 
     /// `audit_logging_options`.

@@ -37,6 +37,7 @@ import io.helenus.engine.monitoring.MetricsRoute;
 import io.helenus.engine.monitoring.Readiness;
 import io.helenus.engine.monitoring.sources.NodeSources;
 import io.helenus.engine.node.backup.BackupWiring;
+import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.tables.IndexTableSource;
@@ -78,6 +79,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -122,6 +124,7 @@ public final class Node implements AutoCloseable {
     private @Nullable BackupWiring backups;
     private @Nullable NodeColdStorage cold;
     private @Nullable NodeMetadata metadata;
+    private @Nullable NodeArchive archive;
     private volatile @Nullable RepairService repairs;
 
     private Node(NodeOptions options, Clock clock, NodeFiles files) throws IOException {
@@ -185,6 +188,7 @@ public final class Node implements AutoCloseable {
         storage = opened.stored().engine();
         compaction = opened.compacting();
         metadata = opened.agreed();
+        archive = opened.archive();
         access =
                 parts.add(
                         "logins and audit log",
@@ -324,6 +328,9 @@ public final class Node implements AutoCloseable {
             Coordinator coordinator) {
         StorageEngine engine = opened.stored().engine();
         metrics.registry().register(opened.events());
+        if (archive != null) {
+            metrics.registry().register(archive.archiver()::collect);
+        }
         Objects.requireNonNull(backups).start(metrics.registry());
         metrics.registry().register(opened.scheduler()::collect);
         monitoring.attach(
@@ -658,6 +665,11 @@ public final class Node implements AutoCloseable {
             throw new IllegalStateException("Internode messaging is disabled (storage_port)");
         }
         return others.gossip();
+    }
+
+    /// Empty if the node does not archive; for tests and tools in this process.
+    public Optional<NodeArchive> archive() {
+        return Optional.ofNullable(archive);
     }
 
     /// What this node's cluster agrees on.

@@ -73,6 +73,9 @@ final class NodePeers {
                             coordinator.connect(messages);
                             whenConnected.accept(messages);
                             repairs.connect(messages);
+                            if (opened.archive() != null) {
+                                opened.archive().clusterSync().connect(messages, this::isUp);
+                            }
                             handoff.hints().deliverWith(coordinator::deliver);
                             moves.fetcher().compareWith(repairs::pull);
                             moves.connect(messages, this::isUp);

@@ -6,11 +6,15 @@ import io.helenus.commitlog.LogAgent;
 import io.helenus.commitlog.LogAgentRunner;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
+import io.helenus.engine.archive.ArchiveDirectory;
 import io.helenus.engine.clock.ClockGuard;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.node.backup.NodeArchive;
+import io.helenus.engine.node.backup.NodeLocation;
 import io.helenus.engine.node.log.ReplayLog;
 import io.helenus.engine.placement.ClusterEpochs;
 import io.helenus.engine.placement.ClusterReplicas;
@@ -26,6 +30,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
@@ -159,14 +164,33 @@ final class NodeStorage {
                         scheduler));
     }
 
+    /// Before the schema service listens to the cluster.
+    ///
+    /// @return null if the node does not archive
+    @Nullable NodeArchive openArchive(ClusterMetadata cluster) throws IOException {
+        Path directory = options.dataDirectory().resolve(ArchiveDirectory.NAME);
+        NodeLocation location = files.location();
+        if (location != null && location.settings().archive().retention().isPositive()) {
+            return new NodeArchive(
+                    location, engine, cluster, directory, NodeThreads.timer(threads.ticks()));
+        }
+        if (files.storage().exists(directory)) {
+            ArchiveDirectory.discard(files.storage(), directory);
+        }
+        return null;
+    }
+
     /// Opens the commit log and applies what it holds. Takes writes from then on.
-    void replay() throws IOException {
+    void replay(@Nullable NodeArchive archive) throws IOException {
         CommitLog log =
                 CommitLog.open(
                         options.commitLog().withStartAfter(engine.highestFlushedPosition()),
                         new CommitLogEnvironment(
                                 files.log(), nanoTime, wallMicros, engine.logListener()));
         parts.add("commit log", log);
+        if (archive != null) {
+            archive.attach(log);
+        }
         run("commit log sync", log.syncAgent(), "helenus-commitlog-sync");
         run("commit log preparation", log.prepareAgent(), "helenus-commitlog-prepare");
         ReplayLog progress = new ReplayLog(nanoTime, LOG::info);
@@ -180,6 +204,9 @@ final class NodeStorage {
         int lanes = Math.min(Math.min(processors, REPLAY_LANES_MAX), options.readerThreads());
         ReplayReport report = engine.start(log, replay, lanes, threads.readers());
         progress.report(report, engine.replayedMutations());
+        if (archive != null) {
+            parts.add("archive", archive).start();
+        }
     }
 
     private void run(String part, LogAgent agent, String thread) {

@@ -8,6 +8,7 @@ import io.helenus.engine.fairness.SchedulerEnvironment;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.fairness.SystemCpuLoad;
 import io.helenus.engine.metadatalog.MetadataFiles;
+import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.log.StorageLog;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.tables.NodeVirtualTables;
@@ -26,11 +27,13 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// A node when all that is on disk has been read, and before anybody is served.
 ///
 /// @param timestamps latest that this node has given
 /// @param prepared statements of before
+/// @param archive null if the node does not archive
 record OpenedNode(
         NodeThreads threads,
         SecureRandom random,
@@ -44,6 +47,7 @@ record OpenedNode(
         FunctionRuntime functions,
         SchemaService definitions,
         TimeUuids timeUuids,
+        @Nullable NodeArchive archive,
         ServiceLevelScheduler scheduler) {
     private static final String FIRST_STATEMENT =
             "SELECT release_version FROM system.local WHERE key = 'local'";
@@ -114,6 +118,7 @@ record OpenedNode(
                         "prepared statements",
                         SavedStatements.open(metadataFiles, random, options.preparedMax()));
         FunctionRuntime functions = new FunctionRuntime(options.operations().functions(), nanoTime);
+        NodeArchive archive = stored.openArchive(agreed.service());
         SchemaService definitions =
                 SchemaService.open(
                         agreed,
@@ -129,7 +134,7 @@ record OpenedNode(
                                 wallMicros,
                                 timeUuids,
                                 functions));
-        stored.replay();
+        stored.replay(archive);
         guard.requireSound();
         definitions.afterReplay();
         parts.add("compaction", compacting).start(engine);
@@ -146,6 +151,7 @@ record OpenedNode(
                 functions,
                 definitions,
                 timeUuids,
+                archive,
                 newScheduler(options, agreed, loops, threads, nanoTime));
     }
 

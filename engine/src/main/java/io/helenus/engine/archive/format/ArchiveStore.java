@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 public final class ArchiveStore {
     private static final String HEAD = "head";
     private static final String CATALOG = "catalog";
+    private static final String PROBE = "probe";
     private static final String LOG = "log/";
     private static final Pattern CHUNK = Pattern.compile("([0-7][0-9a-f]{15})-([0-9]{1,18})");
     private static final Pattern ID =
@@ -73,8 +74,16 @@ public final class ArchiveStore {
         return get(timeline.prefix() + CATALOG, Catalog::decode);
     }
 
-    public boolean hasCatalog(TimelineId timeline) throws IOException {
-        return store.find(timeline.prefix() + CATALOG).isPresent();
+    /// Whether the catalog is gone. A directory that is unavailable may look empty, so only a store that takes a
+    /// write is believed.
+    public boolean hasLost(TimelineId timeline) throws IOException {
+        String catalog = timeline.prefix() + CATALOG;
+        if (store.find(catalog).isPresent()) {
+            return false;
+        }
+        store.put(timeline.prefix() + PROBE, new byte[0]);
+        store.delete(timeline.prefix() + PROBE);
+        return store.find(catalog).isEmpty();
     }
 
     /// In log order.

@@ -1,0 +1,124 @@
+package io.helenus.engine.node.backup;
+
+import io.helenus.commitlog.CommitLog;
+import io.helenus.engine.archive.ArchiveEnvironment;
+import io.helenus.engine.archive.ArchiveOptions;
+import io.helenus.engine.archive.Archiver;
+import io.helenus.engine.archive.ClusterArchiveSync;
+import io.helenus.engine.archive.format.ArchiveStore;
+import io.helenus.engine.archive.read.ArchiveParts;
+import io.helenus.engine.archive.read.ArchiveReader;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.storage.StorageEngine;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Wires the archive of a node. The thread that starts the node makes it, then calls [#attach] and [#start].
+public final class NodeArchive implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeArchive.class);
+    private static final long END_SECONDS = 5;
+
+    private final ArchiveOptions options;
+    private final ClusterMetadata cluster;
+    private final ExecutorService threads;
+    private final ArchiveEnvironment environment;
+    private final ArchiveReader reader;
+    private volatile @Nullable Archiver archiver;
+    private volatile @Nullable ClusterArchiveSync sync;
+
+    /// Before the schema service listens to the cluster, so that a table is in the catalog before it takes writes.
+    public NodeArchive(
+            NodeLocation location,
+            StorageEngine storage,
+            ClusterMetadata cluster,
+            Path directory,
+            Timer timer) {
+        this.cluster = cluster;
+        options = location.settings().archive();
+        threads =
+                Executors.newCachedThreadPool(
+                        NodeThreads.factory("helenus-archive")); // at most one for each worker
+        ArchiveStore store = new ArchiveStore(location.store(), location.encryption());
+        environment =
+                new ArchiveEnvironment(
+                        store,
+                        location.objects(),
+                        location.uploader(),
+                        storage,
+                        directory,
+                        cluster.hostId(),
+                        threads,
+                        timer,
+                        new SecureRandom());
+        reader =
+                new ArchiveReader(
+                        new ArchiveParts(
+                                store,
+                                location.objects(),
+                                location.rawFiles(),
+                                storage.files(),
+                                storage.blockCache()),
+                        () -> cluster.state().clusterId());
+        cluster.addListener((_, after) -> {
+            Archiver attached = archiver;
+            if (attached != null) {
+                attached.follow(after);
+            }
+        });
+    }
+
+    /// Before the log is replayed.
+    public void attach(CommitLog log) {
+        Archiver made = new Archiver(options, environment, log);
+        archiver = made;
+        sync = new ClusterArchiveSync(made, cluster, environment.timer());
+    }
+
+    /// After the replay, and before any write.
+    public void start() {
+        ClusterState state = cluster.current();
+        if (state != null) {
+            archiver().follow(state);
+        }
+        archiver().start();
+    }
+
+    public Archiver archiver() {
+        return Objects.requireNonNull(archiver);
+    }
+
+    public ClusterArchiveSync clusterSync() {
+        return Objects.requireNonNull(sync);
+    }
+
+    public ArchiveReader reader() {
+        return reader;
+    }
+
+    @Override
+    public void close() {
+        try {
+            archiver().stop().get(END_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException | TimeoutException _) {
+            LOG.warn("The end of the commit log is not archived; the next start uploads it");
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } finally {
+            archiver().close();
+            threads.shutdownNow();
+        }
+        NodeThreads.awaitEnd(threads, END_SECONDS);
+    }
+}
