@@ -516,6 +516,9 @@ public final class SSTableCursor implements RowCursor {
     /// Lets go of reader and blocks. The cursor can be opened again.
     @Override
     public void close() {
+        if (reader == null) {
+            return; // the merge, the view and the pool each close it
+        }
         reader = null;
         mustSeek = false;
         atThreshold = false;

@@ -1,36 +1,56 @@
 package io.helenus.sstable.model;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Several cursors in the same direction as one: entries with the same key are reconciled, and what
 /// the merged range deletions shadow is left out. Forward, so are the elements that the deletion of
 /// their row or column shadows, even if those stand in another source.
 ///
-/// Sources wait in a binary heap by their current key. Reusable: [#open] starts over, and nothing is
-/// allocated once the buffers have grown. Owned by one thread; owns its sources and closes them.
+/// Sources wait in an array that is sorted by their current key, so a run of items from one source costs one
+/// comparison each, and none once the others have ended. Reusable: [#open] starts over, and nothing is allocated once
+/// the buffers have grown. Owned by one thread; owns its sources and closes them.
 public final class MergeCursor implements RowCursor {
-    private @Nullable RowCursor[] sources = new RowCursor[8];
+    /// A source and a copy of what comparisons need of its current item, which saves their interface calls.
+    private static final class Source {
+        @Nullable RowCursor cursor;
+        Kind kind = Kind.END;
+        byte[] keyArray = NOTHING;
+        int keyOffset;
+        int keyLength;
+
+        /// The first eight bytes of the key, which decide most comparisons of a scan.
+        long token;
+
+        /// Whether a deletion is in force here.
+        boolean isCovered;
+
+        /// Whether the next source in the queue has the same key.
+        boolean isTied;
+
+        RowCursor cursor() {
+            RowCursor open = cursor;
+            if (open == null) {
+                throw new IllegalStateException("The cursor is closed");
+            }
+            return open;
+        }
+    }
+
+    private Source[] sources = {};
     private int sourceCount;
     private boolean reversed;
 
-    /// Indexes of the sources that are not at their end; the first has the next key.
-    private int[] heap = new int[8];
+    /// The sources that are not at their end, in the order of their keys, from `head` to `sourceCount`.
+    private Source[] queue = {};
 
-    private int heapSize;
+    private int head;
 
-    /// The first eight bytes of each source's key (its token), for a fast first comparison.
-    private long[] tokens = new long[8];
-
-    /// Sources whose current item is the one last emitted: they move on with the next step.
-    private int[] emitted = new int[8];
-
+    /// The first sources of the queue, whose item was emitted last: they move on with the next step.
     private int emittedCount;
 
-    /// Whether a deletion is in force where a source is, and for how many that is so.
-    private boolean[] covered = new boolean[8];
-
+    /// Sources with a deletion in force.
     private int coveredCount;
+
     private boolean started;
 
     private Kind kind = Kind.END;
@@ -64,18 +84,21 @@ public final class MergeCursor implements RowCursor {
     /// Takes over `count` sources, which have not been stepped yet.
     public MergeCursor open(RowCursor[] from, int count, boolean reversed) {
         if (sources.length < count) {
-            sources = new RowCursor[count];
-            heap = new int[count];
-            tokens = new long[count];
-            emitted = new int[count];
-            covered = new boolean[count];
+            sources = new Source[count];
+            for (int i = 0; i < count; i++) {
+                sources[i] = new Source();
+            }
+            queue = new Source[count];
         }
-        Arrays.fill(covered, 0, count, false);
+        for (int i = 0; i < count; i++) {
+            sources[i].cursor = from[i];
+            sources[i].isCovered = false;
+            queue[i] = sources[i];
+        }
         coveredCount = 0;
-        System.arraycopy(from, 0, sources, 0, count);
         sourceCount = count;
         this.reversed = reversed;
-        heapSize = 0;
+        head = 0;
         emittedCount = 0;
         started = false;
         kind = Kind.END;
@@ -125,67 +148,133 @@ public final class MergeCursor implements RowCursor {
     ///
     /// @return false at the end
     private boolean advance() {
-        if (!started) {
-            started = true;
-            for (int i = 0; i < sourceCount; i++) {
-                step(i);
-            }
-        } else if (emittedCount == 1) {
-            int last = emitted[0];
-            if (move(last)) {
-                if (heapSize == 0) {
-                    return true; // all others are at their end
-                }
-                noteToken(last);
-                if (compare(last, heap[0]) < 0) {
-                    return true; // a run of items of one source: no need for the heap
-                }
-                insert(last);
-            }
-        } else {
-            for (int i = 0; i < emittedCount; i++) {
-                step(emitted[i]);
-            }
+        if (emittedCount != 1) {
+            stepFirst(started ? emittedCount : sourceCount);
+        } else if (stepLeader()) {
+            return true;
         }
-        emittedCount = 0;
-        if (heapSize == 0) {
+        if (head == sourceCount) {
+            emittedCount = 0;
             return false;
         }
-        int first = pop();
-        emitted[emittedCount++] = first;
-        while (heapSize > 0 && compare(heap[0], first) == 0) {
-            emitted[emittedCount++] = pop();
+        int last = head;
+        while (queue[last].isTied) {
+            last++;
         }
+        emittedCount = last + 1 - head;
         return true;
     }
 
-    private void step(int index) {
-        if (move(index)) {
-            push(index);
+    /// [#stepFirst] for one source, which is the usual case.
+    ///
+    /// @return whether that source alone has the next item
+    private boolean stepLeader() {
+        int position = head;
+        Source leader = queue[position];
+        if (!move(leader)) {
+            head++;
+            return false;
+        }
+        int order = compareWithNext(leader, position);
+        if (order >= 0) {
+            sink(leader, position, order);
+        }
+        return order < 0;
+    }
+
+    /// Moves the first sources of the queue on, the last of them first: the rest of the queue is then always sorted.
+    private void stepFirst(int count) {
+        started = true;
+        emittedCount = 0;
+        int position = head + count - 1;
+        for (int left = count; left > 0; left--) {
+            Source source = queue[position];
+            if (move(source)) {
+                sink(source, position, compareWithNext(source, position));
+                position--;
+            } else {
+                System.arraycopy(queue, head, queue, head + 1, position - head);
+                head++;
+            }
         }
     }
 
     /// @return whether the source has come to another item
-    private boolean move(int index) {
+    private boolean move(Source source) {
         if (--stepsLeft < 0) {
             throw BlockNotCachedException.INSTANCE;
         }
-        RowCursor source = source(index);
-        boolean moved = source.next() != Kind.END;
-        boolean isCovered = source.beforeTimestamp() != NO_DELETION;
-        if (isCovered != covered[index]) {
-            covered[index] = isCovered;
+        RowCursor cursor = source.cursor();
+        source.kind = cursor.next();
+        boolean isCovered = cursor.beforeTimestamp() != NO_DELETION;
+        if (isCovered != source.isCovered) {
+            source.isCovered = isCovered;
             coveredCount += isCovered ? 1 : -1;
         }
-        return moved;
+        if (source.kind == Kind.END) {
+            return false;
+        }
+        byte[] key = cursor.keyArray();
+        int offset = cursor.keyOffset();
+        int length = cursor.keyLength();
+        source.keyArray = key;
+        source.keyOffset = offset;
+        source.keyLength = length;
+        source.token = length >= Long.BYTES ? ByteWriter.getLong(key, offset) : 0;
+        return true;
+    }
+
+    /// Moves a source back in the queue, to before the first one whose key does not precede its own.
+    ///
+    /// @param firstOrder from [#compareWithNext]
+    private void sink(Source source, int position, int firstOrder) {
+        int low = position + (firstOrder > 0 ? 2 : 1);
+        int high = firstOrder > 0 ? sourceCount : low;
+        boolean isTied = firstOrder == 0;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            int order = compare(source, queue[middle]);
+            if (order > 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+                isTied = order == 0;
+            }
+        }
+        source.isTied = isTied;
+        for (int i = position + 1; i < low; i++) {
+            queue[i - 1] = queue[i];
+        }
+        queue[low - 1] = source;
+    }
+
+    private int compareWithNext(Source source, int position) {
+        return position + 1 == sourceCount ? -1 : compare(source, queue[position + 1]);
+    }
+
+    /// In the direction of travel.
+    private int compare(Source a, Source b) {
+        int order = Long.compareUnsigned(a.token, b.token);
+        if (order == 0) {
+            order =
+                    RowKeys.compare(
+                            a.keyArray,
+                            a.keyOffset,
+                            a.keyLength,
+                            b.keyArray,
+                            b.keyOffset,
+                            b.keyLength);
+        }
+        return reversed ? -order : order;
     }
 
     private boolean emit() {
-        RowCursor first = source(emitted[0]);
-        keyArray = first.keyArray();
-        keyOffset = first.keyOffset();
-        keyLength = first.keyLength();
-        return first.kind() == Kind.BOUNDARY ? emitBoundary() : emitEntry(first);
+        Source first = queue[head];
+        keyArray = first.keyArray;
+        keyOffset = first.keyOffset;
+        keyLength = first.keyLength;
+        kind = first.kind;
+        return kind == Kind.BOUNDARY ? emitBoundary() : emitEntry(first.cursor());
     }
 
     private boolean emitBoundary() {
@@ -195,7 +284,6 @@ public final class MergeCursor implements RowCursor {
         deletionInForce(true);
         beforeTimestamp = timestamp;
         beforeTime = time;
-        kind = Kind.BOUNDARY;
         valueArray = NOTHING;
         valueOffset = 0;
         valueLength = 0;
@@ -203,6 +291,25 @@ public final class MergeCursor implements RowCursor {
     }
 
     private boolean emitEntry(RowCursor first) {
+        valueArray = first.valueArray();
+        valueOffset = first.valueOffset();
+        valueLength = first.valueLength();
+        for (int i = 1; i < emittedCount; i++) {
+            reconcile(queue[head + i].cursor());
+        }
+        if (coveredCount == 0
+                && kind == Kind.ROW
+                && (valueArray[valueOffset] & Cells.ROW_DELETION) == 0) {
+            beforeTimestamp = NO_DELETION;
+            afterTimestamp = NO_DELETION;
+            rowDeletedTo = NO_DELETION;
+            return true;
+        }
+        return applyDeletions();
+    }
+
+    /// @return whether anything remains of the current entry
+    private boolean applyDeletions() {
         if (coveredCount > 0) {
             deletionInForce(false);
         } else {
@@ -210,23 +317,6 @@ public final class MergeCursor implements RowCursor {
         }
         beforeTimestamp = afterTimestamp;
         beforeTime = afterTime;
-        kind = first.kind();
-        valueArray = first.valueArray();
-        valueOffset = first.valueOffset();
-        valueLength = first.valueLength();
-        for (int i = 1; i < emittedCount; i++) {
-            RowCursor other = source(emitted[i]);
-            scratch.clear();
-            reconciler.merge(
-                    valueArray,
-                    valueOffset,
-                    valueLength,
-                    other.valueArray(),
-                    other.valueOffset(),
-                    other.valueLength(),
-                    scratch);
-            takeScratch();
-        }
         long deletedTo = afterTimestamp;
         if (!reversed && kind != Kind.ROW) {
             deletedTo = Math.max(deletedTo, deletionOfRowAndColumn());
@@ -248,6 +338,23 @@ public final class MergeCursor implements RowCursor {
         return true;
     }
 
+    private void reconcile(RowCursor other) {
+        byte[] array = other.valueArray();
+        int offset = other.valueOffset();
+        int length = other.valueLength();
+        int order =
+                reconciler.superseding(array, offset, length, valueArray, valueOffset, valueLength);
+        if (order > 0) {
+            valueArray = array;
+            valueOffset = offset;
+            valueLength = length;
+        } else if (order == 0) {
+            reconciler.merge(
+                    valueArray, valueOffset, valueLength, array, offset, length, scratch.clear());
+            takeScratch();
+        }
+    }
+
     private void takeScratch() {
         ByteWriter written = scratch;
         scratch = merged;
@@ -263,8 +370,8 @@ public final class MergeCursor implements RowCursor {
         afterTimestamp = NO_DELETION;
         afterTime = 0;
         for (int i = 0; i < sourceCount; i++) {
-            RowCursor source = source(i);
-            if (afterEmitted && isEmitted(i)) {
+            RowCursor source = sources[i].cursor();
+            if (afterEmitted && isEmitted(sources[i])) {
                 take(source.afterTimestamp(), source.afterDeletionTime());
             } else {
                 take(source.beforeTimestamp(), source.beforeDeletionTime());
@@ -272,9 +379,9 @@ public final class MergeCursor implements RowCursor {
         }
     }
 
-    private boolean isEmitted(int index) {
+    private boolean isEmitted(Source source) {
         for (int i = 0; i < emittedCount; i++) {
-            if (emitted[i] == index) {
+            if (queue[head + i] == source) {
                 return true;
             }
         }
@@ -326,114 +433,22 @@ public final class MergeCursor implements RowCursor {
 
     @Override
     public void skipTo(byte[] key, int offset, int length) {
-        if (!started) {
-            started = true;
-            for (int i = 0; i < sourceCount; i++) {
-                source(i).skipTo(key, offset, length);
-                step(i);
-            }
-            return;
+        int count = started ? emittedCount : sourceCount;
+        while (head + count < sourceCount && precedes(queue[head + count], key, offset, length)) {
+            count++;
         }
-        for (int i = 0; i < emittedCount; i++) {
-            source(emitted[i]).skipTo(key, offset, length);
-            step(emitted[i]);
+        for (int i = 0; i < count; i++) {
+            queue[head + i].cursor().skipTo(key, offset, length);
         }
-        emittedCount = 0;
-        started = true;
-        int waiting = heapSize;
-        int[] old = Arrays.copyOf(heap, waiting);
-        heapSize = 0;
-        for (int index : old) {
-            RowCursor source = source(index);
-            int order =
-                    RowKeys.compare(
-                            source.keyArray(),
-                            source.keyOffset(),
-                            source.keyLength(),
-                            key,
-                            offset,
-                            length);
-            if (reversed ? order >= 0 : order < 0) {
-                source.skipTo(key, offset, length);
-                step(index);
-            } else {
-                push(index);
-            }
-        }
+        stepFirst(count);
     }
 
-    private RowCursor source(int index) {
-        RowCursor source = sources[index];
-        if (source == null) {
-            throw new IllegalStateException("The cursor is closed");
-        }
-        return source;
-    }
-
-    private void push(int index) {
-        noteToken(index);
-        insert(index);
-    }
-
-    private void noteToken(int index) {
-        RowCursor source = source(index);
-        tokens[index] =
-                source.keyLength() >= Long.BYTES
-                        ? ByteWriter.getLong(source.keyArray(), source.keyOffset())
-                        : 0;
-    }
-
-    private void insert(int index) {
-        int at = heapSize++;
-        while (at > 0) {
-            int parent = (at - 1) >>> 1;
-            if (compare(index, heap[parent]) >= 0) {
-                break;
-            }
-            heap[at] = heap[parent];
-            at = parent;
-        }
-        heap[at] = index;
-    }
-
-    private int pop() {
-        int first = heap[0];
-        int last = heap[--heapSize];
-        int at = 0;
-        while (true) {
-            int child = 2 * at + 1;
-            if (child >= heapSize) {
-                break;
-            }
-            if (child + 1 < heapSize && compare(heap[child + 1], heap[child]) < 0) {
-                child++;
-            }
-            if (compare(last, heap[child]) <= 0) {
-                break;
-            }
-            heap[at] = heap[child];
-            at = child;
-        }
-        heap[at] = last;
-        return first;
-    }
-
-    /// In the direction of travel. Only keys decide, so equal keys are found as neighbours.
-    private int compare(int a, int b) {
-        int order = Long.compareUnsigned(tokens[a], tokens[b]);
-        if (order == 0) {
-            RowCursor left = source(a);
-            RowCursor right = source(b);
-            order =
-                    RowKeys.compare(
-                            left.keyArray(),
-                            left.keyOffset(),
-                            left.keyLength(),
-                            right.keyArray(),
-                            right.keyOffset(),
-                            right.keyLength());
-        }
-        return reversed ? -order : order;
+    /// Whether a skip to the key passes over the source's current item.
+    private boolean precedes(Source source, byte[] key, int offset, int length) {
+        int order =
+                RowKeys.compare(
+                        source.keyArray, source.keyOffset, source.keyLength, key, offset, length);
+        return reversed ? order >= 0 : order < 0;
     }
 
     /// How many sources had the current item.
@@ -499,14 +514,12 @@ public final class MergeCursor implements RowCursor {
     @Override
     public void close() {
         for (int i = 0; i < sourceCount; i++) {
-            RowCursor source = sources[i];
-            if (source != null) {
-                source.close();
-                sources[i] = null;
-            }
+            sources[i].cursor().close();
+            sources[i].cursor = null;
+            sources[i].keyArray = NOTHING;
         }
         sourceCount = 0;
-        heapSize = 0;
+        head = 0;
         emittedCount = 0;
         kind = Kind.END;
     }

@@ -67,6 +67,10 @@ public final class RowKeys {
     /// Unsigned byte order.
     public static int compare(
             byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
+        int common = Math.min(aLength, bLength);
+        if (common > 0 && a[aOffset] != b[bOffset]) { // most positions against a partition's bound
+            return Byte.compareUnsigned(a[aOffset], b[bOffset]);
+        }
         return Arrays.compareUnsigned(a, aOffset, aOffset + aLength, b, bOffset, bOffset + bLength);
     }
 

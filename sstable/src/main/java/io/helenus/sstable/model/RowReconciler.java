@@ -53,6 +53,41 @@ public final class RowReconciler {
         }
     }
 
+    /// Which of two entries with the same key is already their merged value, because it is a newer version of all
+    /// that the other has. That is the usual result of an overwrite, and nothing has to be written for it.
+    ///
+    /// @return positive for `a`, negative for `b`, 0 if they need [#merge]
+    int superseding(byte[] a, int aOffset, int aLength, byte[] b, int bOffset, int bLength) {
+        if (((a[aOffset] | b[bOffset]) & ~(Cells.ROW_LIVENESS | Cells.ROW_LIVENESS_EXPIRES)) != 0) {
+            return 0; // elements, row deletions and spellings
+        }
+        left.wrap(a, aOffset, aLength);
+        right.wrap(b, bOffset, bLength);
+        int order = Long.compare(left.timestamp(), right.timestamp());
+        RowView newer = order > 0 ? left : right;
+        RowView older = order > 0 ? right : left;
+        return newer.hasLiveness() && overwritesCells(newer, older) ? order : 0;
+    }
+
+    private static boolean overwritesCells(RowView newer, RowView older) {
+        CellView cell = newer.cell();
+        CellView old = older.cell();
+        while (older.nextCell()) {
+            do {
+                if (!newer.nextCell()) {
+                    return false;
+                }
+            } while (cell.columnId < old.columnId);
+            if (cell.columnId != old.columnId
+                    || cell.timestamp <= old.timestamp
+                    || cell.isCounter()
+                    || old.isCounter()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /// Of two that differ only in how their path is spelled, the greater wins, whichever comes first.
     private boolean leftElementWins(byte[] a, byte[] b) {
         boolean wins = Cells.leftWins(a, leftElement.cell(), b, rightElement.cell());
