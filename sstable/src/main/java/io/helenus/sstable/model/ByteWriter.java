@@ -107,6 +107,34 @@ public final class ByteWriter {
         return writeBytes(from, 0, from.length);
     }
 
+    /// A 32-bit length and then that many bytes; a negative length stands alone.
+    public ByteWriter writeSized(byte[] from, int offset, int count) {
+        return count <= 0 ? writeInt(count) : writeInt(count).writeFew(from, offset, count);
+    }
+
+    /// As [#writeBytes], but faster for the usual sizes of keys and numbers: two overlapping moves cost less than
+    /// the call of [System#arraycopy]. For the innermost loops only, as it compiles to more code.
+    public ByteWriter writeFew(byte[] from, int offset, int count) {
+        ensure(count);
+        byte[] to = array;
+        int at = length;
+        if (count >= Long.BYTES && count <= 2 * Long.BYTES) {
+            int tail = count - Long.BYTES;
+            LONG.set(to, at, getLong(from, offset));
+            LONG.set(to, at + tail, getLong(from, offset + tail));
+        } else if (count >= Integer.BYTES && count < Long.BYTES) {
+            int tail = count - Integer.BYTES;
+            INT.set(to, at, getInt(from, offset));
+            INT.set(to, at + tail, getInt(from, offset + tail));
+        } else if (count == 1) {
+            to[at] = from[offset];
+        } else {
+            System.arraycopy(from, offset, to, at, count);
+        }
+        length = at + count;
+        return this;
+    }
+
     /// LEB128 of an unsigned value.
     public ByteWriter writeVarint(long value) {
         ensure(10);
@@ -136,10 +164,14 @@ public final class ByteWriter {
 
     /// Makes room for `count` more bytes, to be filled through [#array] and taken by [#setLength].
     public void ensure(int count) {
-        int needed = Math.addExact(length, count);
-        if (needed > array.length) {
-            array = Arrays.copyOf(array, Math.max(needed, (int) Math.min(2L * array.length, MAX)));
+        if (count > array.length - length) {
+            grow(count);
         }
+    }
+
+    private void grow(int count) {
+        int needed = Math.addExact(length, count);
+        array = Arrays.copyOf(array, Math.max(needed, (int) Math.min(2L * array.length, MAX)));
     }
 
     private static final int MAX = Integer.MAX_VALUE - 16;

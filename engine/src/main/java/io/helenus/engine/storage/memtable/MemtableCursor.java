@@ -32,6 +32,9 @@ public final class MemtableCursor implements RowCursor {
     private int endOffset;
     private int endLength;
     private boolean reversed;
+    private long startToken;
+    private long endToken;
+    private final Prefetcher prefetcher = new Prefetcher();
 
     // The stripe and partition that it is in.
     private int stripeIndex;
@@ -41,6 +44,9 @@ public final class MemtableCursor implements RowCursor {
     private int partition; // 0 if there is none
     private int entry; // the next one to show, 0 if there is none
     private int entryVersion; // of it, at this sequence
+    private byte[] position = NOTHING; // of it
+    private int positionOffset;
+    private int positionLength;
     private int list; // that the entries are nodes of, 0 if there is only one
     private boolean startIsInside; // the range begins in this partition
     private boolean endIsInside;
@@ -139,6 +145,9 @@ public final class MemtableCursor implements RowCursor {
         this.endOffset = endOffset;
         this.endLength = endLength;
         this.reversed = reversed;
+        startToken = Stripe.paddedToken(start, startOffset, startLength);
+        endToken = endLength < 0 ? -1 : Stripe.paddedToken(end, endOffset, endLength);
+        prefetcher.reset();
         kind = Kind.END;
         key.clear();
         resetDeletion();
@@ -225,9 +234,19 @@ public final class MemtableCursor implements RowCursor {
 
     /// In the direction of travel.
     private boolean isBehindRange(int at) {
+        if (isInterior(at)) {
+            return false;
+        }
         return reversed
                 ? memory().endsBefore(at, start, startOffset, startLength)
                 : endLength >= 0 && !memory().startsBefore(at, end, endOffset, endLength);
+    }
+
+    /// Whether a partition's token alone shows that all of it lies in the range.
+    private boolean isInterior(int at) {
+        long token = memory().token(at);
+        return Long.compareUnsigned(token, startToken) > 0
+                && Long.compareUnsigned(token, endToken) < 0;
     }
 
     private boolean isExhausted() {
@@ -248,6 +267,7 @@ public final class MemtableCursor implements RowCursor {
                 finish();
                 return;
             }
+            prefetcher.atPartition(memory(), partition);
             enterForward(partition, NOTHING, 0, 0);
         }
     }
@@ -327,11 +347,17 @@ public final class MemtableCursor implements RowCursor {
         takeBoundForward();
         if (list != 0) {
             RowList lists = lists();
-            entry =
-                    length == 0
-                            ? lists.first(list)
-                            : lists.firstAtOrAfter(list, from, offset, length);
-        } else if (entry != 0 && memory().comparePosition(entry, from, offset, length) < 0) {
+            entry = lists.first(list);
+            if (length <= 1) { // the bound has no clustering component
+                prefetcher.atEntry(memory(), lists, entry, false);
+            }
+            // A read of the newest rows begins before the first entry, and needs no search.
+            if (length > 0 && memory().comparePosition(entry, from, offset, length) < 0) {
+                entry = lists.firstAtOrAfter(list, from, offset, length);
+            }
+        } else if (entry != 0
+                && length > 0
+                && memory().comparePosition(entry, from, offset, length) < 0) {
             entry = 0;
         }
         takeEntry();
@@ -347,7 +373,8 @@ public final class MemtableCursor implements RowCursor {
         takeBoundReverse();
         if (list != 0) {
             RowList lists = lists();
-            entry = length < 0 ? lists.last(list) : lists.lastBefore(list, to, offset, length);
+            boolean isAfterAll = length < 0 || length > 0 && to[offset] == RowKeys.BOUND_AFTER;
+            entry = isAfterAll ? lists.last(list) : lists.lastBefore(list, to, offset, length);
         } else if (entry != 0
                 && length >= 0
                 && memory().comparePosition(entry, to, offset, length) >= 0) {
@@ -376,8 +403,9 @@ public final class MemtableCursor implements RowCursor {
         prefixLength = in.prefixLength(at);
         key.clear();
         key.writeBytes(prefix, offset, prefixLength);
-        startIsInside = in.isPrefixOf(at, start, startOffset, startLength);
-        endIsInside = endLength >= 0 && in.isPrefixOf(at, end, endOffset, endLength);
+        boolean isAtEdge = !isInterior(at);
+        startIsInside = isAtEdge && in.isPrefixOf(at, start, startOffset, startLength);
+        endIsInside = isAtEdge && endLength >= 0 && in.isPrefixOf(at, end, endOffset, endLength);
         int rows = in.rows(at);
         boolean listed = rows != 0 && rows != StripeMemory.ROWS_ONE;
         list = listed ? rows : 0;
@@ -417,13 +445,14 @@ public final class MemtableCursor implements RowCursor {
         }
         StripeMemory in = memory();
         while (entry != 0) {
-            byte[] position = in.positionArray(entry);
-            int offset = in.positionOffset(entry);
-            int length = in.positionLength(entry);
+            int block = in.word(entry);
+            position = in.chunk(block);
+            positionOffset = StripeMemory.bytesOffset(block);
+            positionLength = in.bytesLength(block);
             boolean isInRange =
                     reversed
-                            ? isFromStart(position, offset, length)
-                            : isBeforeEnd(position, offset, length);
+                            ? isFromStart(position, positionOffset, positionLength)
+                            : isBeforeEnd(position, positionOffset, positionLength);
             if (!isInRange) {
                 entry = 0;
                 return;
@@ -443,6 +472,7 @@ public final class MemtableCursor implements RowCursor {
         }
         RowList lists = lists();
         entry = reversed ? lists.previous(entry) : lists.next(entry);
+        prefetcher.atEntry(memory(), lists, entry, reversed);
     }
 
     private boolean isBeforeEnd(byte[] position, int offset, int length) {
@@ -499,14 +529,11 @@ public final class MemtableCursor implements RowCursor {
 
     private void showEntry() {
         StripeMemory in = memory();
-        key.setLength(prefixLength)
-                .writeBytes(
-                        in.positionArray(entry),
-                        in.positionOffset(entry),
-                        in.positionLength(entry));
+        key.setLength(prefixLength).writeFew(position, positionOffset, positionLength);
         value = in.chunk(entryVersion);
         valueOffset = StripeMemory.valueOffset(entryVersion);
         valueLength = in.valueLength(entryVersion);
+        prefetcher.expect(valueLength);
         kind = ElementView.kind(value, valueOffset);
         moveEntry();
         takeEntry();
@@ -542,6 +569,7 @@ public final class MemtableCursor implements RowCursor {
         if (partition == 0) {
             return;
         }
+        prefetcher.reset();
         // The key may lie in this cursor's own buffer, which moving overwrites.
         if (skipKey.length < length) {
             skipKey = new byte[Math.max(length, 2 * skipKey.length)];
@@ -685,6 +713,7 @@ public final class MemtableCursor implements RowCursor {
         resetDeletion();
         kind = Kind.END;
         entryVersion = 0;
+        position = NOTHING;
         bounds.clear();
         value = NOTHING;
         valueOffset = 0;

@@ -55,17 +55,12 @@ final class RowList {
     }
 
     int firstAtOrAfter(int list, byte[] key, int offset, int length) {
-        return first(list, lastBeforeOrList(list, key, offset, length));
-    }
-
-    private int first(int list, int before) {
-        return before == list ? first(list) : next(before);
+        return search(list, key, offset, length, false);
     }
 
     /// Nothing can be linked behind it and before the key, and be visible to this reader.
     int lastBefore(int list, byte[] key, int offset, int length) {
-        int node = lastBeforeOrList(list, key, offset, length);
-        return node == list ? 0 : node;
+        return search(list, key, offset, length, true);
     }
 
     int last(int list) {
@@ -80,7 +75,9 @@ final class RowList {
         return node == list ? 0 : node;
     }
 
-    private int lastBeforeOrList(int list, byte[] key, int offset, int length) {
+    /// The last node before a key, or the first one that is not; 0 if there is none. The link between the two is not
+    /// read again, because a writer may have linked a node before the key meanwhile.
+    private int search(int list, byte[] key, int offset, int length, boolean wantsBefore) {
         int before = list;
         int notBefore = 0;
         for (int level = memory.wordAcquire(list) - 1; level >= 0; level--) {
@@ -94,7 +91,10 @@ final class RowList {
                 next = memory.wordAcquire(linkWord(list, before, level));
             }
         }
-        return before;
+        if (!wantsBefore) {
+            return notBefore;
+        }
+        return before == list ? 0 : before;
     }
 
     /// The word with the link of a level, of a node or of the list itself.
