@@ -85,7 +85,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
     @Nullable Deferred previous;
     @Nullable Deferred next;
 
-    private boolean running; // on a reader thread
+    private @Nullable ByteWriter readerBody; // once it has run on a reader thread
     private long taken; // of the client's share, for the answer that is being made
     private long needed; // before it is made again
     private boolean patient; // pages would not help it
@@ -221,8 +221,8 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         theirs.pageBytesMax = results.pageBytes();
         theirs.recipient = this;
         begins(loop.shared.nanoTime.getAsLong());
-        running = true;
         ByteWriter out = new ByteWriter(FIRST_BYTES);
+        readerBody = out;
         try {
             Outcome outcome = mine.run(theirs, out, true, this);
             if (outcome == Outcome.DONE) {
@@ -349,12 +349,14 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
     @Override
     public long room(long made, int rows, boolean canEnd) {
         ResultShare share = connection().results();
-        if (!running) {
+        ByteWriter out = readerBody;
+        if (out == null) {
             if (made > LOOP_BYTES_MAX || !share.permits(made)) {
                 throw BlockNotCachedException.INSTANCE; // where it can be waited for
             }
             return LOOP_BYTES_MAX;
         }
+        loop.shared.bodies.enlarge(out);
         long max = loop.shared.results.clientBytesMax();
         boolean oneRow = rows <= 1; // whatever its size, it is the smallest answer
         if (made > max && !canEnd && !oneRow) {
@@ -507,8 +509,17 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
             if (!sent) { // no memory: better no connection than one on which an answer never comes
                 connection().close();
             }
+            poolBody();
             body = NOTHING;
             connection().results().giveBack(bodyLength);
+        }
+    }
+
+    /// After the response was copied to the connection. A body that was completed later is not the reader thread's.
+    @SuppressWarnings("ReferenceEquality")
+    private void poolBody() {
+        if (readerBody != null && readerBody.array() == body) {
+            loop.shared.bodies.keep(readerBody);
         }
     }
 

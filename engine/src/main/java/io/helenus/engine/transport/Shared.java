@@ -3,6 +3,7 @@ package io.helenus.engine.transport;
 import io.helenus.engine.authentication.Authenticator;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.query.select.SpareBuffers;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -30,6 +31,9 @@ final class Shared {
     final RequestMemory requests;
 
     final ResultMemory results;
+
+    /// For the bodies of large responses that reader threads write.
+    final SpareBuffers bodies = new SpareBuffers();
 
     private final AtomicReference<@Nullable Runnable> onEmpty = new AtomicReference<>();
 

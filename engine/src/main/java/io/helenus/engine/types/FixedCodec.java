@@ -45,9 +45,17 @@ abstract class FixedCodec extends ValueCodec {
 
     @Override
     int readPayload(byte[] key, int at, int mask, ByteWriter out) {
-        int start = out.length();
-        copy(key, at, width, mask, out);
-        out.setByte(start, out.array()[start] ^ flip);
+        int invert = -(mask & 1);
+        if (width == Long.BYTES) {
+            out.writeLong(
+                    ByteWriter.getLong(key, at) ^ invert ^ (long) flip << Long.SIZE - Byte.SIZE);
+        } else if (width == Integer.BYTES) {
+            out.writeInt(ByteWriter.getInt(key, at) ^ invert ^ flip << Integer.SIZE - Byte.SIZE);
+        } else {
+            int start = out.length();
+            copy(key, at, width, mask, out);
+            out.setByte(start, out.array()[start] ^ flip);
+        }
         return at + width;
     }
 }

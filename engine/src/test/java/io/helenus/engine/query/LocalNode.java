@@ -36,6 +36,8 @@ final class LocalNode {
     private boolean hasViews;
     private boolean hasWritten; // since the last read
 
+    private int nowSeconds = Request.NO_NOW;
+
     /// Of what was done later.
     private volatile List<String> warnings = List.of();
 
@@ -64,6 +66,11 @@ final class LocalNode {
         return next;
     }
 
+    /// Sets `now_in_seconds` of the following requests.
+    void nowInSeconds(int seconds) {
+        nowSeconds = seconds;
+    }
+
     void flushAll() {
         for (TableStore table : node.storage().tables()) {
             if (!table.isClean()) {
@@ -87,6 +94,7 @@ final class LocalNode {
         hasWritten = !isRead;
         request.reset(VERSION, client);
         request.consistency = isRead ? layout.reads() : layout.writes();
+        request.nowInSeconds = nowSeconds;
         request.pageSize = pageSize;
         request.pagingState = pagingState;
         return request;

@@ -15,7 +15,9 @@ import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -93,6 +95,29 @@ class AnswerRoomTest {
             assertThat(((Rows) client.ask(new Query("SELECT page"))).getData())
                     .hasSizeBetween(100, 128);
             Eventually.until("all is taken", () -> server.server.metrics().resultBytes() == 0);
+        }
+    }
+
+    @Test
+    void responsesInPooledBuffersKeepTheirOwnBytes() throws IOException {
+        try (TestServer server = server(64 * MIB, 2);
+                TestClient client = server.client(4)) {
+            for (int rows : new int[] {80, 20, 5, 100, 70}) {
+                byte[] blob = new byte[ROW_BYTES];
+                Arrays.fill(blob, (byte) rows);
+                server.handler.on(
+                        "SELECT large",
+                        (request, body, ioAllowed, _) -> {
+                            if (!ioAllowed) {
+                                return Outcome.NEEDS_IO;
+                            }
+                            write(request, body, rows, true, blob);
+                            return Outcome.DONE;
+                        });
+                assertThat(((Rows) client.ask(new Query("SELECT large"))).getData())
+                        .hasSize(rows)
+                        .containsOnly(List.of(ByteBuffer.wrap(blob)));
+            }
         }
     }
 

@@ -38,6 +38,11 @@ public final class ReadTally {
         return Integer.toUnsignedLong(deletionTime) >= purgeableBefore;
     }
 
+    /// A cell that has expired counts as deleted when it was written, as in Cassandra.
+    boolean counts(CellView dead) {
+        return counts(dead.time - dead.ttl);
+    }
+
     void row(boolean live, int tombstonesInIt, int bytesOfIt) {
         rows++;
         if (live) {

@@ -194,6 +194,12 @@ public final class RowReader {
         return true;
     }
 
+    /// Starts the next row at the cursor's current item, to which the caller has moved the cursor itself. For tables
+    /// without multi-cell columns.
+    public void resumeAtCurrent() {
+        waiting = true;
+    }
+
     /// Leaves out the rows up to the key: the next one is at or after it, or before it in reverse.
     public void skipTo(byte[] key, int offset, int length) {
         RowCursor from = cursor;
@@ -324,14 +330,17 @@ public final class RowReader {
         }
     }
 
-    /// A cell that has expired counts as deleted when it was written, as in Cassandra.
     private void countDead(CellView cell, int slot) {
-        if (slot != DROPPED && tally.counts(cell.time - cell.ttl)) {
+        if (slot != DROPPED && tally.counts(cell)) {
             rowTombstones++;
         }
     }
 
     private int slot(int columnId) {
+        return slot(slotOfColumn, columnId);
+    }
+
+    static int slot(int[] slotOfColumn, int columnId) {
         return columnId < slotOfColumn.length ? slotOfColumn[columnId] : UNWANTED;
     }
 

@@ -23,6 +23,7 @@ final class OfferedRows {
     private final ReadBudget budget;
     private final ReadGuard guard;
     private final PageWriter page;
+    private final RowCopier copier;
     private final ByteWriter partition = new ByteWriter(256);
     private final ByteWriter key = new ByteWriter(256);
     private final Slice slice = new Slice();
@@ -46,6 +47,7 @@ final class OfferedRows {
         this.budget = budget;
         this.guard = guard;
         this.page = page;
+        copier = new RowCopier(reader, budget, page);
     }
 
     void start(SelectPlan selectPlan, Request asked) {
@@ -122,6 +124,15 @@ final class OfferedRows {
                 selectPlan.fetched().slots(),
                 selectPlan.fetched().mayHaveElements(),
                 evaluation.nowSeconds());
+        copier.start(selectPlan, evaluation.nowSeconds());
+    }
+
+    /// Copies the next rows of the open cursor to the page, as far as the fast path applies; see [RowCopier].
+    ///
+    /// @return how many
+    int copyRun(RowCursor cursor) {
+        Projection projection = plan().projection();
+        return projection == null ? 0 : copier.copyRun(projection, cursor, row(), keyIndex);
     }
 
     /// Takes over the partition's static row, if it is of interest.

@@ -179,13 +179,47 @@ final class PageWriter {
             return true;
         }
         count(start, NOTHING);
-        if (isPaged()) {
-            lastKey.clear().writeBytes(key, keyOffset, keyLength);
-            lastKeyIndex = keyIndex;
-            lastLeftInPartition = leftInPartition;
-            full = rowCount == pageRowsMax;
-        }
+        noteLastKey(key, keyOffset, keyLength);
+        notePosition(keyIndex);
         return true;
+    }
+
+    /// Remembers the key of the row that was written last, at which the next page would resume.
+    void noteLastKey(byte[] key, int offset, int length) {
+        lastKey.clear().writeBytes(key, offset, length);
+    }
+
+    /// Remembers the rest of the paging state, as it is after the row that was written last.
+    void notePosition(int keyIndex) {
+        lastKeyIndex = keyIndex;
+        lastLeftInPartition = leftInPartition;
+        full = isPaged() && rowCount == pageRowsMax;
+    }
+
+    ByteWriter lastKey() {
+        return lastKey;
+    }
+
+    /// The rows so far. A [RowCopier] appends up to [#rowsFree] rows and up to a length of [#lengthFree] itself.
+    ByteWriter rows() {
+        return rows;
+    }
+
+    int rowsFree() {
+        return Math.min(pageRowsMax - rowCount, Math.min(rowsLeft, leftInPartition));
+    }
+
+    /// The length up to which rows reach no limit and need no more memory.
+    long lengthFree() {
+        return Math.min(pageBytesMax, Math.min(roomBytes, bytesMax));
+    }
+
+    /// Counts one or more rows that were appended to [#rows].
+    void countAppended(int count, int keyIndex) {
+        rowCount += count;
+        rowsLeft -= count;
+        leftInPartition -= count;
+        notePosition(keyIndex);
     }
 
     /// Says where the row belongs that is taken next.
@@ -287,10 +321,7 @@ final class PageWriter {
     private boolean findRoom(boolean canEnd) {
         long bytes = rows.length() + sortedBytes;
         roomBytes = recipient.room(bytes, rowCount + 1, canEnd);
-        if (rows.length() >= SpareBuffers.BYTES_MIN / 2
-                && rows.array().length <= SpareBuffers.BYTES_MIN) {
-            spares.enlarge(rows);
-        }
+        spares.enlarge(rows);
         return bytes <= roomBytes;
     }
 
@@ -346,6 +377,7 @@ final class PageWriter {
         } else {
             body.writeBytes(rows.array(), 0, rows.length());
         }
+        release();
     }
 
     int rowCount() {
@@ -365,7 +397,7 @@ final class PageWriter {
         group.discard();
     }
 
-    /// Between pages.
+    /// Between pages: leaves a large buffer to the next large page, whichever thread writes it.
     void release() {
         spares.keep(rows);
     }

@@ -92,7 +92,7 @@ final class PartitionsRead {
                 return false;
             }
             any |= found > 0;
-            if (page.isDone() || page.isPartitionDone() || plan.distinct() && found > 0) {
+            if (isDone() || plan.distinct() && found > 0) {
                 return true;
             }
         }
@@ -110,7 +110,11 @@ final class PartitionsRead {
         int found = 0;
         try (RowCursor cursor = access.range(index, range)) {
             rows.open(cursor, plan.reversed());
-            while (reader.next()) {
+            while (true) {
+                found += rows.copyRun(cursor);
+                if (isDone() || !reader.next()) {
+                    return found;
+                }
                 if (!budget.take()) {
                     return TOO_MANY;
                 }
@@ -123,11 +127,14 @@ final class PartitionsRead {
                     return found;
                 }
                 rows.offerRow();
-                if (page.isDone() || page.isPartitionDone()) {
+                if (isDone()) {
                     return found;
                 }
             }
         }
-        return found;
+    }
+
+    private boolean isDone() {
+        return page.isDone() || page.isPartitionDone();
     }
 }

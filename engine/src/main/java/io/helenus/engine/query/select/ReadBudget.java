@@ -32,6 +32,16 @@ final class ReadBudget {
         return --left >= 0 || mayGoOn();
     }
 
+    /// Rows that may be taken before the next checkpoint.
+    int left() {
+        return left;
+    }
+
+    /// Takes no more rows than are [#left].
+    void take(int rows) {
+        left -= rows;
+    }
+
     private boolean mayGoOn() {
         if (mayWait) {
             checkpoint();

@@ -122,12 +122,19 @@ public final class SelectAnalyzer {
                         && !fetched.mayHaveElements()
                         && !table.hasStatic()
                         && !table.isVirtual();
+        boolean returnsRowsAsStored =
+                where.filters().isEmpty()
+                        && nearest == null
+                        && grouping == null
+                        && sortedColumns == 0
+                        && !select.distinct();
         return new SelectPlan(
                 table,
                 where,
                 fetched,
                 new SelectPlan.WantedColumns(fetched.storedIds()),
                 selectors,
+                returnsRowsAsStored ? Projection.of(selectors, fetched) : null,
                 selectorBinder.ofRequest(),
                 new ResultMetadata(specs),
                 filterColumns,

@@ -6,23 +6,27 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Buffers that large answers have left behind, for the next ones: arrays of megabytes cost a collection of the whole
-/// heap every few times, in which everybody waits. Given up when memory is short. Any thread.
+/// A small pool of the buffers of large responses. Allocating and growing them for each page of a scan is a large part
+/// of its cost, and arrays of megabytes cause full collections. They are softly referenced, so the collector frees
+/// them when memory is short. Any thread.
 public final class SpareBuffers {
-    /// Smaller ones are made anew.
-    static final int BYTES_MIN = 1 << 20;
+    /// Smaller buffers are not pooled.
+    private static final int BYTES_MIN = 256 << 10;
 
     private static final int KEPT_MAX = 4;
 
     private final Queue<SoftReference<ByteWriter>> spares = new ConcurrentLinkedQueue<>();
     private final AtomicInteger kept = new AtomicInteger();
 
-    /// Gives what a buffer holds a larger array, if there is one.
-    void enlarge(ByteWriter buffer) {
+    /// Moves the content of a small buffer into a pooled array, if there is one.
+    public void enlarge(ByteWriter buffer) {
+        if (buffer.array().length >= BYTES_MIN) {
+            return;
+        }
         for (SoftReference<ByteWriter> next = spares.poll(); next != null; next = spares.poll()) {
             kept.decrementAndGet();
             ByteWriter spare = next.get();
-            if (spare != null && spare.array().length > buffer.array().length) {
+            if (spare != null) {
                 spare.clear().writeBytes(buffer.array(), 0, buffer.length());
                 buffer.exchange(spare);
                 return;
@@ -31,7 +35,7 @@ public final class SpareBuffers {
     }
 
     /// Takes the array of a buffer that is not used any more.
-    void keep(ByteWriter buffer) {
+    public void keep(ByteWriter buffer) {
         if (buffer.array().length < BYTES_MIN) {
             return;
         }

@@ -58,7 +58,16 @@ final class TokensRead {
         StoredRow row = rows.row();
         boolean inside = resumes;
         boolean found = resumes;
-        while (reader.next()) {
+        // Runs cross partitions, so nothing may depend on where one begins.
+        boolean copies =
+                ranges == null && perPartitionLimit == Integer.MAX_VALUE && !plan.needsStatic();
+        while (true) {
+            if (copies && copyRun(cursor)) {
+                return true;
+            }
+            if (!reader.next()) {
+                break;
+            }
             if (!budget.take()) {
                 return false;
             }
@@ -104,6 +113,20 @@ final class TokensRead {
             offerStaticOnly(plan);
         }
         return true;
+    }
+
+    /// @return whether the page is done
+    private boolean copyRun(RowCursor cursor) {
+        if (rows.copyRun(cursor) == 0) {
+            return false;
+        }
+        byte[] last = page.lastKey().array();
+        ByteWriter entered = rows.partition();
+        if (entered.length() == 0 || !RowKeys.samePartition(last, 0, entered.array(), 0)) {
+            rows.enterPartition(last, 0, RowKeys.partitionLength(last, 0), Integer.MAX_VALUE);
+            page.notePosition(0);
+        }
+        return page.isDone();
     }
 
     private boolean isInPartition() {

@@ -106,6 +106,11 @@ public abstract class Selector {
             this.column = column;
         }
 
+        /// Among the fetched columns.
+        public int index() {
+            return index;
+        }
+
         @Override
         void addColumns(List<ColumnSchema> columns) {
             if (!columns.contains(column)) {
