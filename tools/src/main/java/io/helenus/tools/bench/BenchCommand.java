@@ -6,7 +6,6 @@ import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.shell.ShellOptions.InvalidOptionException;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.bench.result.HtmlReport;
-import io.helenus.tools.bench.result.Numbers;
 import io.helenus.tools.bench.result.ResultFile;
 import io.helenus.tools.bench.result.RunResult;
 import io.helenus.tools.bench.result.TextSummary;
@@ -21,7 +20,6 @@ import io.helenus.tools.client.DriverFailures;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -165,7 +163,7 @@ public final class BenchCommand {
         WorkloadCatalog catalog;
         InetSocketAddress node;
         try {
-            load.check();
+            load.check(!serverPids.isEmpty());
             data.check();
             connection.check();
             catalog = new WorkloadCatalog(data);
@@ -263,8 +261,7 @@ public final class BenchCommand {
             Map<String, String> settings,
             ServerCpu servers) {
         LoadShape shape = load.shape(workload);
-        Duration warmup = load.warmup(workload);
-        settings.put("warmup", Numbers.rounded(warmup.toMillis() / 1e3) + " s");
+
         RunResult.Setup setup =
                 new RunResult.Setup(
                         label,
@@ -276,7 +273,7 @@ public final class BenchCommand {
         List<String> warnings = new ArrayList<>();
         try (ProgressLine progress = new ProgressLine(name, err, isQuiet)) {
             return new Runner(session, workload, shape, servers, progress::update)
-                    .run(setup, warmup, warnings::add);
+                    .run(setup, load.warmup(workload), warnings::add);
         } finally {
             warnings.forEach(this::warn); // after the progress line has been erased
         }

@@ -1,6 +1,7 @@
 package io.helenus.tools.bench;
 
 import io.helenus.tools.bench.run.LoadShape;
+import io.helenus.tools.bench.run.Warmup;
 import io.helenus.tools.bench.workload.Workload;
 import java.time.Duration;
 import java.util.Objects;
@@ -11,7 +12,8 @@ import picocli.CommandLine.Option;
 /// The options that say how fast and for how long requests are sent.
 final class LoadOptions {
     /// Those that do not apply to a workload that ends by itself.
-    static final Set<String> TIMED = Set.of("--rate", "--duration", "--requests", "--warmup");
+    static final Set<String> TIMED =
+            Set.of("--rate", "--duration", "--requests", "--warmup", "--max-warmup");
 
     private static final int CLOSED_LOOP_CONCURRENCY = 128;
     private static final int FIXED_RATE_CONCURRENCY = 8_192;
@@ -55,8 +57,20 @@ final class LoadOptions {
             description = "How long to run each workload before measuring (default: 10s).")
     private Duration warmup = Duration.ofSeconds(10);
 
+    @Option(
+            names = "--max-warmup",
+            paramLabel = "TIME",
+            converter = Quantities.Time.class,
+            description =
+                    "Extend the warm-up to at most this time while the JIT compiler of --server-pid is busy.")
+    private @Nullable Duration maxWarmup;
+
     /// @throws IllegalArgumentException if an option is invalid
-    void check() {
+    void check(boolean hasServerPids) {
+        if (maxWarmup != null && (!hasServerPids || maxWarmup.compareTo(warmup) < 0)) {
+            throw new IllegalArgumentException(
+                    "--max-warmup needs --server-pid, and must not be shorter than --warmup");
+        }
         if (concurrency != null) {
             Quantities.checkRange(
                     "--concurrency", concurrency, 1, SessionOptions.REQUESTS_PER_CONNECTION);
@@ -92,7 +106,9 @@ final class LoadOptions {
                 : new LoadShape(inFlight, perSecond, duration, requests);
     }
 
-    Duration warmup(Workload workload) {
-        return workload.size() > 0 ? Duration.ZERO : warmup;
+    Warmup warmup(Workload workload) {
+        return workload.size() > 0
+                ? new Warmup(Duration.ZERO, Duration.ZERO)
+                : new Warmup(warmup, Objects.requireNonNullElse(maxWarmup, warmup));
     }
 }

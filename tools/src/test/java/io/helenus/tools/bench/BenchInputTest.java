@@ -36,6 +36,7 @@ final class BenchInputTest {
                     read --duration 5x           | '5x' is not a duration such as
                     read --value-size 8          | --value-size is 8, must be from 16 to
                     read --concurrency 40000     | --concurrency is 40000, must be from 1 to 32767
+                    read --max-warmup 1m         | --max-warmup needs --server-pid
                     read --protocol 2            | --protocol is 2, must be from 3 to 5
                     read --keyspace a.b          | must consist of letters, digits and underscores
                     report                       | Missing required parameter

@@ -169,7 +169,7 @@ final class BenchTest {
                 bench("all" + options, profile(yaml.replace("-2..1", "0..300"))),
                 "column n (tinyint): range must be within -128..127");
         assertFails(
-                bench("all" + options, profile(yaml.replace("n = ?", "n = ? LIMIT ?"))),
+                bench("all" + options, profile(yaml.replace("AND n = ?", "AND n = ? LIMIT ?"))),
                 "the bind marker [limit] is not a column");
     }
 

@@ -2,6 +2,7 @@ package io.helenus.tools.bench.result;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -28,7 +29,13 @@ public record RunResult(
             String unit,
             int concurrency,
             long rate,
-            Map<String, String> settings) {}
+            Map<String, String> settings) {
+        public Setup with(String setting, String value) {
+            Map<String, String> more = new LinkedHashMap<>(settings);
+            more.put(setting, value);
+            return new Setup(label, workload, unit, concurrency, rate, more);
+        }
+    }
 
     /// @param first the message of the first; empty if there is none
     public record Failures(long count, String first) {

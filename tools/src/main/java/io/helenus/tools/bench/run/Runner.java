@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
+import org.jspecify.annotations.Nullable;
 
 /// Runs one workload: a warm-up, then the measurement. An interrupt ends either early.
 public final class Runner {
@@ -58,15 +59,17 @@ public final class Runner {
 
     /// @param warnings receives errors of the warm-up; its mismatches count in the result
     /// @throws BenchException if the warm-up is interrupted, or none of its requests succeeds
-    public RunResult run(RunResult.Setup setup, Duration warmup, Consumer<String> warnings) {
+    public RunResult run(RunResult.Setup setup, Warmup warmup, Consumer<String> warnings) {
+        long warmupStart = System.nanoTime();
         RunResult.Failures earlyMismatches =
-                warmup.isZero() ? RunResult.Failures.NONE : warmUp(warmup, warnings);
+                warmup.maximum().isZero() ? RunResult.Failures.NONE : warmUp(warmup, warnings);
+        Duration warmupTime = Duration.ofNanos(System.nanoTime() - warmupStart);
         Tally tally = new Tally(workload.operations().size());
         Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
         ServerCpu.Reading serverBefore = servers.read();
         long clientBefore = ownCpuNanos();
         List<RunResult.Interval> intervals = new ArrayList<>();
-        long nanos = runPhase(shape, tally, false, intervals::add);
+        long nanos = runPhase(shape, tally, null, intervals::add);
         ServerCpu.Reading server = servers.read().since(serverBefore);
         long operations = tally.operations.sum();
         RunResult.Cpu cpu =
@@ -89,7 +92,7 @@ public final class Runner {
                         tally.unsent.sum(),
                         isInterrupted);
         return new RunResult(
-                setup,
+                setup.with("warmup", warmupTime.toSeconds() + " s"),
                 start,
                 nanos / NANOS_PER_SECOND,
                 counts,
@@ -100,9 +103,9 @@ public final class Runner {
     }
 
     /// @return the mismatches
-    private RunResult.Failures warmUp(Duration warmup, Consumer<String> warnings) {
+    private RunResult.Failures warmUp(Warmup warmup, Consumer<String> warnings) {
         Tally tally = new Tally(workload.operations().size());
-        long _ = runPhase(shape.lasting(warmup), tally, true, _ -> {});
+        long _ = runPhase(shape.lasting(warmup.maximum()), tally, warmup, _ -> {});
         RunResult.Failures errors = tally.errors.total();
         RunResult.Failures mismatches = tally.mismatches.total();
         if (isInterrupted) {
@@ -130,11 +133,12 @@ public final class Runner {
         }
     }
 
+    /// @param warmup null for the measurement
     /// @return its length in nanoseconds
     private long runPhase(
             LoadShape phaseShape,
             Tally tally,
-            boolean isWarmup,
+            @Nullable Warmup warmup,
             Consumer<RunResult.Interval> intervals) {
         ServerCpu.Reading lastCpu = servers.read();
         long lastNanos = 0;
@@ -167,11 +171,13 @@ public final class Runner {
             }
             listener.accept(
                     new Status(
-                            isWarmup,
+                            warmup != null,
                             fraction(phaseShape, nanos, tally),
                             interval,
                             failures(tally)));
-            if (tally.successes.sum() == 0 && failures(tally) >= INITIAL_FAILURES_MAX) {
+            boolean isHopeless =
+                    tally.successes.sum() == 0 && failures(tally) >= INITIAL_FAILURES_MAX;
+            if (isHopeless || (warmup != null && warmup.isOver(nanos, cpu.since(lastCpu)))) {
                 phase.stop();
             }
             lastCpu = cpu;
