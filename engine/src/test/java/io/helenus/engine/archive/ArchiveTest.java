@@ -139,9 +139,8 @@ class ArchiveTest {
         settings.put("archive_max_backlog", "1MiB");
         startWithTable();
         insert(1);
-        archiveNow();
-        Instant before = tick();
         breakStore();
+        Instant before = tick();
         Instant lost = tick();
         fillSegments(2);
         archiver().check().join();
