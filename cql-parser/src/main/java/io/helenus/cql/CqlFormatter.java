@@ -11,6 +11,7 @@ import io.helenus.cql.ast.InValues;
 import io.helenus.cql.ast.Modification;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Relation;
+import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Term;
@@ -57,6 +58,10 @@ public final class CqlFormatter {
                 statement(explained);
             }
             case Truncate(QualifiedName table) -> out.add("TRUNCATE TABLE ").name(table);
+            case RestoreTable(QualifiedName target, QualifiedName source, var properties) -> {
+                out.add("RESTORE TABLE ").name(target).add(" FROM TABLE ").name(source);
+                new SchemaFormatter(out, this).properties(properties);
+            }
             case Use(Identifier keyspace) -> out.add("USE ").name(keyspace);
             case Describe describe -> describe(describe);
             case SchemaStatement schema -> new SchemaFormatter(out, this).statement(schema);

@@ -10,6 +10,7 @@ import io.helenus.cql.ast.Property;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Relation;
 import io.helenus.cql.ast.Rename;
+import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Term;
@@ -381,6 +382,13 @@ final class SchemaBuilder {
     }
 
     // Properties
+
+    RestoreTable restoreTable(CqlGrammar.RestoreTableContext context) {
+        return new RestoreTable(
+                terms.tableName(context.target),
+                terms.tableName(context.source),
+                context.properties() == null ? List.of() : properties(context.properties()));
+    }
 
     private List<Property> properties(CqlGrammar.PropertiesContext context) {
         return properties(context.property());

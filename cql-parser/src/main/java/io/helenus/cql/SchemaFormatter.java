@@ -285,7 +285,7 @@ final class SchemaFormatter {
 
     // Properties
 
-    private void properties(List<Property> properties) {
+    void properties(List<Property> properties) {
         if (!properties.isEmpty()) {
             out.add(" WITH ").list(properties, " AND ", this::property);
         }

@@ -38,6 +38,7 @@ final class StatementBuilder {
             case CqlGrammar.UseContext use -> new Use(terms.identifier(use.identifier()));
             case CqlGrammar.TruncateContext truncate ->
                     new Truncate(terms.tableName(truncate.tableName()));
+            case CqlGrammar.RestoreTableContext restore -> schema.restoreTable(restore);
             case CqlGrammar.DescribeContext describe -> data.describe(describe);
             case CqlGrammar.CreateKeyspaceContext create -> schema.createKeyspace(create);
             case CqlGrammar.AlterKeyspaceContext alter -> schema.alterKeyspace(alter);

@@ -17,7 +17,7 @@
 /// this module. It accepts the language of Cassandra 5.0. Differences, found by running 60 000 mutated statements
 /// through both parsers:
 ///
-/// - `EXPLAIN [ANALYZE]` is an extension. Both words remain usable as identifiers.
+/// - `EXPLAIN [ANALYZE]` and `RESTORE TABLE` are extensions. Their words remain usable as identifiers.
 /// - More is accepted: a comment may end the text without a line break, a minus needs no space (`a -1`), signs may
 ///   repeat (`- - 5`), `expr (` may have a space, SCHEMA is KEYSPACE, markers and tuples may mix in `(a, b) IN
 ///   (…)`.

@@ -17,6 +17,7 @@ import io.helenus.cql.ast.PrimaryKey;
 import io.helenus.cql.ast.Property;
 import io.helenus.cql.ast.Relation;
 import io.helenus.cql.ast.Rename;
+import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.ServiceLevelStatement;
@@ -63,7 +64,10 @@ final class StatementGenerator extends TermGenerator {
                     chance(50)
                             ? describe()
                             : chance(50) ? new Use(name()) : new Truncate(qualified());
-            default -> schema();
+            default ->
+                    chance(5)
+                            ? new RestoreTable(qualified(), qualified(), properties(0))
+                            : schema();
         };
     }
 

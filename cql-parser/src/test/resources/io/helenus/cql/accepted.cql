@@ -4,6 +4,10 @@
 USE ks
 use "MixedCase"
 USE keyspaces;
+RESTORE TABLE ks.copy FROM TABLE ks.t WITH restore_timestamp = '2030-01-31 14:05:00+0000'
+RESTORE TABLE restore FROM TABLE restore.restore
+SELECT restore FROM restore WHERE restore = restore(1)
+CREATE USER restore
 TRUNCATE t
 TRUNCATE TABLE ks.t
 TRUNCATE COLUMNFAMILY ks.t;;

@@ -33,6 +33,7 @@ statement
     | createTable
     | alterTable
     | dropTable
+    | restoreTable
     | createIndex
     | dropIndex
     | createType
@@ -170,6 +171,11 @@ batch
 // An extension of Helenus.
 explain
     : EXPLAIN ANALYZE? (select | modification | batch)
+    ;
+
+// An extension, as in Amazon Keyspaces.
+restoreTable
+    : RESTORE TABLE target=tableName FROM TABLE source=tableName (WITH properties)?
     ;
 
 use
@@ -715,6 +721,6 @@ plainWord
 
 // Not keywords in Cassandra, so they may also name a user.
 extensionWord
-    : ANALYZE | ATTACH | ATTACHED | DETACH | EFFECTIVE | EXPLAIN | LEVEL | LEVELS | SERVICE
-    | SERVICE_LEVEL | SERVICE_LEVELS | TIMEOUT
+    : ANALYZE | ATTACH | ATTACHED | DETACH | EFFECTIVE | EXPLAIN | LEVEL | LEVELS | RESTORE
+    | SERVICE | SERVICE_LEVEL | SERVICE_LEVELS | TIMEOUT
     ;

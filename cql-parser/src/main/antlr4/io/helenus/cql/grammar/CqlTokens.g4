@@ -122,6 +122,7 @@ PERMISSIONS   : 'PERMISSIONS';
 PRIMARY       : 'PRIMARY';
 RENAME        : 'RENAME';
 REPLACE       : 'REPLACE';
+RESTORE       : 'RESTORE';
 RETURNS       : 'RETURNS';
 REVOKE        : 'REVOKE';
 ROLE          : 'ROLE';

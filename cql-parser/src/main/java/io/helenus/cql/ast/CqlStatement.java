@@ -7,6 +7,7 @@ public sealed interface CqlStatement
                 Batch,
                 Explain,
                 Truncate,
+                RestoreTable,
                 Use,
                 Describe,
                 SchemaStatement,

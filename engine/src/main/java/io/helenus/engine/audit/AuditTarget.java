@@ -8,6 +8,7 @@ import io.helenus.cql.ast.Explain;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Modification;
 import io.helenus.cql.ast.QualifiedName;
+import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.ServiceLevelStatement;
@@ -26,7 +27,7 @@ record AuditTarget(AuditType type, @Nullable String keyspace, @Nullable String s
     /// Of text that does not parse.
     static final List<AuditTarget> UNKNOWN = List.of(global(AuditType.REQUEST_FAILURE));
 
-    /// One target, or for a batch one for each keyspace, so that no keyspace filter can miss it.
+    /// One target, or one for each keyspace of a batch and each table of a restore, so that no keyspace filter can miss it.
     ///
     /// @param inUse the keyspace of unqualified names
     static List<AuditTarget> of(CqlStatement statement, @Nullable String inUse) {
@@ -42,6 +43,10 @@ record AuditTarget(AuditType type, @Nullable String keyspace, @Nullable String s
                                             AuditType.SELECT, target.keyspace, target.scope))
                             .toList();
             case Truncate(var table) -> List.of(in(AuditType.TRUNCATE, table, inUse));
+            case RestoreTable(var target, var source, _) ->
+                    List.of(
+                            in(AuditType.RESTORE_TABLE, target, inUse),
+                            in(AuditType.RESTORE_TABLE, source, inUse));
             case Use(var keyspace) -> List.of(keyspace(AuditType.USE_KEYSPACE, keyspace));
             case Describe describe -> List.of(ofDescribe(describe, inUse));
             case SchemaStatement definition -> List.of(ofSchema(definition, inUse));

@@ -1,7 +1,7 @@
 package io.helenus.engine.audit;
 
 /// What an audit record is about. The names are Cassandra's, where an `INSERT` is an `UPDATE`; `BULK_LOAD`,
-/// `ADMIN_REQUEST`, `RECORDS_DROPPED` and those of service levels are additions.
+/// `RESTORE_TABLE`, `ADMIN_REQUEST`, `RECORDS_DROPPED` and those of service levels are additions.
 public enum AuditType {
     SELECT(AuditCategory.QUERY),
     UPDATE(AuditCategory.DML),
@@ -15,6 +15,7 @@ public enum AuditType {
     CREATE_TABLE(AuditCategory.DDL),
     ALTER_TABLE(AuditCategory.DDL),
     DROP_TABLE(AuditCategory.DDL),
+    RESTORE_TABLE(AuditCategory.DDL),
     CREATE_INDEX(AuditCategory.DDL),
     DROP_INDEX(AuditCategory.DDL),
     CREATE_TYPE(AuditCategory.DDL),

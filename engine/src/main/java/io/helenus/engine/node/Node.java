@@ -39,6 +39,7 @@ import io.helenus.engine.monitoring.sources.NodeSources;
 import io.helenus.engine.node.backup.BackupWiring;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeColdStorage;
+import io.helenus.engine.node.backup.NodeRestore;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.tables.IndexTableSource;
 import io.helenus.engine.node.tables.MetricRows;
@@ -114,6 +115,7 @@ public final class Node implements AutoCloseable {
     private final NodeTls tls;
     private final NodePeers peers;
     private final Guardrails guardrails;
+    private final NodeRestore restore;
     private final PeerFacts peerFacts = new PeerFacts();
     private @Nullable QueryProcessor processor;
     private @Nullable StorageEngine storage;
@@ -133,6 +135,7 @@ public final class Node implements AutoCloseable {
         loops = new NodeLoops(options.transport());
         peers = new NodePeers(options, files, parts, nanoTime);
         monitoring = new NodeMonitoring(options);
+        restore = new NodeRestore(files.storage(), options.dataDirectory());
         guardrails =
                 new Guardrails(GuardrailSettings.parse(options.operations().settings()), nanoTime);
         tls = parts.add("TLS", new NodeTls(options.clientTls(), options.internodeTls(), nanoTime));
@@ -245,15 +248,7 @@ public final class Node implements AutoCloseable {
                                 handoff,
                                 opened.scheduler());
         ViewCheckService checks = newViewChecks(coordinator, tables, definitions);
-        QueryProcessor queries =
-                newProcessor(
-                        definitions,
-                        tables,
-                        coordinator,
-                        opened.prepared(),
-                        timeUuids,
-                        cluster,
-                        metrics);
+        QueryProcessor queries = newProcessor(opened, tables, coordinator, cluster, metrics);
         processor = queries;
         opened.prepared().restore(queries);
         opened.timestamps().continueIn(queries);
@@ -296,6 +291,7 @@ public final class Node implements AutoCloseable {
             listenForNodes(opened, coordinator);
         }
         repairing.start(handoff.hints(), parts);
+        parts.add("restores", restore).begin();
         control.started();
         agreed.resumeOperations(control::resumeDecommission);
         if (!isJoining) {
@@ -433,6 +429,7 @@ public final class Node implements AutoCloseable {
                 Stream.of(
                                 indexes.virtualTables(),
                                 new RepairTableSource(() -> repairs).tables(),
+                                restore.virtualTables(),
                                 new MetricRows(metrics.registry()).tables(),
                                 new HotPartitionReport(
                                                 metrics.topPartitions(), definitions::current)
@@ -574,25 +571,28 @@ public final class Node implements AutoCloseable {
     }
 
     private QueryProcessor newProcessor(
-            SchemaService definitions,
+            OpenedNode opened,
             NodeCatalog tables,
             Coordinator coordinator,
-            SavedStatements prepared,
-            TimeUuids timeUuids,
             ClusterViewSource cluster,
             NodeMetrics metrics) {
         return new QueryProcessor(
-                definitions,
+                opened.definitions(),
                 tables,
                 access().roles(),
+                restore.open(
+                        opened.archive(),
+                        opened.agreed().service(),
+                        opened.definitions(),
+                        coordinator),
                 coordinator,
-                prepared,
+                opened.prepared(),
                 new DescribeAnswer.Cluster(
                         options.clusterName(),
                         "Murmur3Partitioner",
                         options.cluster().snitch(),
                         cluster::replicasByToken),
-                timeUuids,
+                opened.timeUuids(),
                 wallMicros,
                 options.preparedMax(),
                 options.operations().readLimits(),

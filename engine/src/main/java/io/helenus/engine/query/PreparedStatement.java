@@ -145,6 +145,7 @@ final class PreparedStatement implements RequestHandler.Prepared {
             case Statement.Explain explain -> tableIds(explain.statement());
             case Statement.Truncate truncate -> Set.of(truncate.table().id());
             case Statement.Definition _,
+                    Statement.Restore _,
                     Statement.RoleManagement _,
                     Statement.UseKeyspace _,
                     Statement.Description _ ->

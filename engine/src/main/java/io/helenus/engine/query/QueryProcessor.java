@@ -24,6 +24,7 @@ import io.helenus.engine.metrics.UserText;
 import io.helenus.engine.query.access.DataPermissions;
 import io.helenus.engine.query.access.RoleStatements;
 import io.helenus.engine.query.access.SchemaPermissions;
+import io.helenus.engine.query.restore.TableRestorer;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.ReadLimits;
@@ -52,6 +53,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -82,6 +84,7 @@ public final class QueryProcessor implements RequestHandler {
     private final SchemaAuthority schemas;
     private final Tables tables;
     private final RoleStatements roles;
+    private final TableRestorer restorer;
     private final Authorizer authorizer;
     private final Coordinator coordinator;
     private final Preparation preparation;
@@ -119,6 +122,7 @@ public final class QueryProcessor implements RequestHandler {
             SchemaAuthority schemas,
             Tables tables,
             RoleStatements roles,
+            TableRestorer restorer,
             Coordinator coordinator,
             PreparedStore preparedStore,
             DescribeAnswer.Cluster cluster,
@@ -133,6 +137,7 @@ public final class QueryProcessor implements RequestHandler {
         this.schemas = schemas;
         this.tables = tables;
         this.roles = roles;
+        this.restorer = restorer;
         authorizer = roles.authorizer();
         this.coordinator = coordinator;
         this.cluster = cluster;
@@ -448,6 +453,12 @@ public final class QueryProcessor implements RequestHandler {
                 define(definition, bound.text(), request, later);
                 yield Outcome.LATER;
             }
+            case Statement.Restore(var statement) -> {
+                TableRestorer.Client client =
+                        TableRestorer.Client.of(request.client, authorizer, request.guardrails);
+                respond(restorer.start(statement, client), bound.text(), request, later);
+                yield Outcome.LATER;
+            }
             case Statement.RoleManagement(var statement, var keyspace) ->
                     roles.execute(
                             statement, keyspace, bound.text(), request, body, ioAllowed, later);
@@ -729,10 +740,7 @@ public final class QueryProcessor implements RequestHandler {
 
     private void define(
             Statement.Definition definition, String text, Request request, Completion later) {
-        String client = request.client.remoteAddress();
-        int version = request.protocolVersion;
-        List<String> warnings = new ArrayList<>(request.warnings());
-        Callbacks.whenComplete(
+        respond(
                 schemas.apply(
                         timed(definition.statement()),
                         definition.keyspace(),
@@ -742,6 +750,22 @@ public final class QueryProcessor implements RequestHandler {
                                 definition.keyspace(),
                                 request.client,
                                 authorizer)),
+                text,
+                request,
+                later);
+    }
+
+    /// Sends the result of a schema change.
+    private void respond(
+            CompletionStage<SchemaAuthority.Applied> change,
+            String text,
+            Request request,
+            Completion later) {
+        String client = request.client.remoteAddress();
+        int version = request.protocolVersion;
+        List<String> warnings = new ArrayList<>(request.warnings());
+        Callbacks.whenComplete(
+                change,
                 (applied, failure) -> {
                     if (failure != null) {
                         later.failed(ofDefinition(failure));

@@ -6,6 +6,7 @@ import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.explain.Explanation;
 import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.restore.RestoreStatement;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.Applied;
 import io.helenus.engine.query.select.SelectPlan;
@@ -74,6 +75,9 @@ sealed interface Statement {
     ///
     /// @param keyspace that was in use when the statement was bound, not when it is executed
     record Definition(SchemaStatement statement, @Nullable String keyspace) implements Statement {}
+
+    /// `RESTORE TABLE`
+    record Restore(RestoreStatement statement) implements Statement {}
 
     /// A statement about roles or permissions, planned again for each execution.
     ///

@@ -10,6 +10,7 @@ import io.helenus.cql.ast.Explain;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Modification;
 import io.helenus.cql.ast.QualifiedName;
+import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Truncate;
@@ -26,6 +27,7 @@ import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.UserFunctions;
 import io.helenus.engine.query.plan.ModificationAnalyzer;
 import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.restore.RestoreStatement;
 import io.helenus.engine.query.select.Applied;
 import io.helenus.engine.query.select.SelectAnalyzer;
 import io.helenus.engine.query.select.SelectPlan;
@@ -142,6 +144,11 @@ final class StatementBinder {
                 TableSchema table = table(name);
                 yield withoutMarkers(
                         truncate(table), DataPermissions.truncate(table), parsed, text);
+            }
+            case RestoreTable restore -> {
+                RestoreStatement bound = RestoreStatement.bind(restore, currentKeyspace);
+                yield withoutMarkers(
+                        new Statement.Restore(bound), bound.requirement(), parsed, text);
             }
             case SchemaStatement definition -> {
                 DdlAnalyzer.requireKeyspace(definition, currentKeyspace);
@@ -313,6 +320,7 @@ final class StatementBinder {
     }
 
     private ReplicatedTable served(TableSchema table) {
+        table.requireComplete();
         return tables.stored(Objects.requireNonNull(schema.keyspace(table.keyspace())), table);
     }
 

@@ -3,8 +3,8 @@ import { h } from './dom.js';
 
 const KEYWORDS = `add aggregate all allow alter analyze and ann apply as asc batch begin by clustering contains create
   custom delete desc describe distinct drop exists explain filtering from function grant group if in index insert into
-  is json key keyspace like limit list materialized not null of on or order partition per primary revoke role select set
-  static table to token truncate ttl type unlogged update use using values view where with`;
+  is json key keyspace like limit list materialized not null of on or order partition per primary restore revoke role select
+  set static table to token truncate ttl type unlogged update use using values view where with`;
 
 /** The groups are named after CSS classes. Quoted names are matched so that their content is not coloured. */
 const TOKEN = new RegExp(

@@ -14,6 +14,7 @@ final class PropertyOffers {
             Pattern.compile(
                     "\\b(KEYSPACE|TABLE|COLUMNFAMILY|VIEW|SERVICE\\s+LEVEL|SERVICE_LEVEL)\\b.*\\b(WITH|AND)\\s+$",
                     Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    private static final Pattern RESTORE = Pattern.compile("(?i)\\s*RESTORE\\b");
     private static final Pattern BEFORE_VALUE = Pattern.compile("(\\w+)\\s*=\\s*('?)$");
     private static final Pattern IN_MAP = Pattern.compile("(\\w+)\\s*=\\s*\\{([^}]*)$");
     private static final Pattern MAP_VALUE = Pattern.compile("'(\\w+)'\\s*:\\s*'?$");
@@ -138,6 +139,9 @@ final class PropertyOffers {
         Matcher name = BEFORE_NAME.matcher(before);
         if (!name.find()) {
             return null;
+        }
+        if (RESTORE.matcher(before).lookingAt()) {
+            return List.of("restore_timestamp");
         }
         String kind = name.group(1).toUpperCase(Locale.ROOT);
         if (kind.startsWith("SERVICE")) {

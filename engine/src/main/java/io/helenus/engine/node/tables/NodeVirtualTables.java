@@ -17,6 +17,7 @@ import io.helenus.engine.schema.system.PendingHintsTable;
 import io.helenus.engine.schema.system.PropertiesTable;
 import io.helenus.engine.schema.system.QueriesTable;
 import io.helenus.engine.schema.system.RepairTables;
+import io.helenus.engine.schema.system.RestoreTables;
 import io.helenus.engine.schema.system.SnapshotsTable;
 import io.helenus.engine.schema.system.TableViews;
 import io.helenus.engine.schema.system.VirtualTable;
@@ -130,6 +131,7 @@ public final class NodeVirtualTables {
         views.add(QueriesTable.definition());
         views.add(PendingHintsTable.definition());
         views.addAll(RepairTables.definitions());
+        views.addAll(RestoreTables.definitions());
         views.add(MetricsTable.definition());
         views.add(HotPartitionsTable.definition());
         views.add(AttachedIndexesTable.definition());

@@ -132,7 +132,8 @@ public final class Grants {
         return Resource.mbean(name);
     }
 
-    static String keyspace(QualifiedName name, @Nullable String currentKeyspace) {
+    /// The keyspace that a name has, or else the one in use.
+    public static String keyspace(QualifiedName name, @Nullable String currentKeyspace) {
         Identifier named = name.keyspace();
         String keyspace = named == null ? currentKeyspace : named.text();
         if (keyspace == null) {

@@ -33,6 +33,15 @@ public final class MutationWriter {
         this.out = out;
     }
 
+    /// A copy of a mutation with another schema epoch.
+    public static ByteWriter withEpoch(long schemaEpoch, byte[] mutation, int offset, int length) {
+        int partition = MutationReader.partitionOffset(mutation, offset, length);
+        return new ByteWriter(length + Long.BYTES)
+                .writeByte(mutation[offset])
+                .writeVarint(schemaEpoch)
+                .writeBytes(mutation, partition, offset + length - partition);
+    }
+
     /// Starts a new mutation and forgets the one before.
     ///
     /// @param token of the partition key, as Murmur3 gives it

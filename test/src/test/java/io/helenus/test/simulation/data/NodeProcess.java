@@ -296,6 +296,9 @@ public final class NodeProcess {
                         catalog::current,
                         Set::of,
                         UnaryOperator.identity()),
+                (_, _) -> {
+                    throw new AssertionError("The simulation restores no tables");
+                },
                 coordinator,
                 ClientPort.NOT_SAVED,
                 new DescribeAnswer.Cluster("simulated", "", "", _ -> Map.of()),

@@ -1,0 +1,75 @@
+package io.helenus.engine.node.backup;
+
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.restore.RestoreEnvironment;
+import io.helenus.engine.restore.RestoreRows;
+import io.helenus.engine.restore.RestoreService;
+import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.schemaservice.SchemaService;
+import io.helenus.engine.storage.files.StorageFiles;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
+
+/// Wires `RESTORE TABLE` into a node. It has no thread until a restore runs.
+public final class NodeRestore implements AutoCloseable {
+    private static final long CLOSE_SECONDS = 10;
+
+    private final StorageFiles files;
+    private final Path scratch;
+    private final ExecutorService threads =
+            Executors.newThreadPerTaskExecutor(NodeThreads.factory("helenus-restore"));
+    private volatile @Nullable RestoreService service;
+
+    public NodeRestore(StorageFiles files, Path dataDirectory) {
+        this.files = files;
+        scratch = dataDirectory.resolve("restore_downloads");
+    }
+
+    /// They are empty until [#open].
+    public List<VirtualTable> virtualTables() {
+        return new RestoreRows(() -> service).tables();
+    }
+
+    /// @param archive null without `backup_location`
+    public TableRestorer open(
+            @Nullable NodeArchive archive,
+            ClusterMetadata metadata,
+            SchemaService schemas,
+            Coordinator coordinator) {
+        RestoreService opened =
+                new RestoreService(
+                        new RestoreEnvironment(
+                                archive == null
+                                        ? null
+                                        : new RestoreEnvironment.Archive(
+                                                archive.reader(),
+                                                archive.clusterSync()::archiveNow),
+                                metadata,
+                                schemas,
+                                coordinator,
+                                files,
+                                scratch,
+                                threads));
+        service = opened;
+        return opened;
+    }
+
+    /// Resumes the restores that a restart has interrupted.
+    public void begin() {
+        Objects.requireNonNull(service).begin();
+    }
+
+    @Override
+    public void close() {
+        Objects.requireNonNull(service).stop();
+        threads.shutdown();
+        NodeThreads.awaitEnd(threads, CLOSE_SECONDS);
+    }
+}

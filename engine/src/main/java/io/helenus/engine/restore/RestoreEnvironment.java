@@ -1,0 +1,49 @@
+package io.helenus.engine.restore;
+
+import io.helenus.engine.archive.read.ArchiveReader;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schemaservice.SchemaService;
+import io.helenus.engine.storage.files.StorageFiles;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The components of a node that restores use.
+///
+/// @param archive null without `backup_location`
+/// @param scratch a directory for downloads; its content is deleted
+/// @param threads starts a thread for each task
+public record RestoreEnvironment(
+        @Nullable Archive archive,
+        ClusterMetadata metadata,
+        SchemaService schemas,
+        Coordinator coordinator,
+        StorageFiles files,
+        Path scratch,
+        Executor threads) {
+    /// @param upload makes the live nodes archive their writes up to a moment; completes with warnings
+    public record Archive(
+            ArchiveReader reader, Function<Instant, CompletionStage<List<String>>> upload) {}
+
+    Archive requireArchive() {
+        if (archive == null) {
+            throw CqlException.invalid(
+                    "RESTORE TABLE needs the setting backup_location, which this node does not have");
+        }
+        return archive;
+    }
+
+    Instant now() {
+        return Instant.ofEpochMilli(coordinator.environment().wallMicros().getAsLong() / 1_000);
+    }
+
+    long nanoTime() {
+        return coordinator.environment().nanoTime().getAsLong();
+    }
+}

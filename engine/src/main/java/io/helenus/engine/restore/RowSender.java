@@ -1,0 +1,119 @@
+package io.helenus.engine.restore;
+
+import io.helenus.engine.archive.read.ArchivePart;
+import io.helenus.engine.coordinator.write.ImportWriter;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replica.protocol.MutationSplitter;
+import io.helenus.engine.storage.mutation.CursorMutations;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/// Sends archived rows to the replicas of the restored table, in batches of which only a few are in flight. One thread;
+/// it blocks while the replicas are behind.
+final class RowSender implements ArchivePart.Sink {
+    private static final int BATCH_BYTES = 128 << 10;
+
+    /// What a payload adds to each mutation: the table id and a length.
+    private static final int FRAMING_BYTES = 20;
+
+    private static final int IN_FLIGHT_MAX = 4;
+    private static final int ATTEMPTS_MAX = 5;
+    private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+    /// Only a safeguard: `write_request_timeout` ends a write.
+    private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(10);
+
+    private record Batch(List<ByteWriter> mutations, CompletionStage<Void> written) {}
+
+    private final ImportWriter writer;
+    private final ReplicatedTable table;
+    private final MutationRewriter rewriter;
+    private final Waiter waiter;
+    private final Consumer<ReplicaNode> down;
+    private final int batchBytesMax;
+    private final Queue<Batch> inFlight = new ArrayDeque<>();
+    private List<ByteWriter> batch = new ArrayList<>();
+    private int batchBytes;
+
+    /// @param down receives each replica that misses rows because it is down
+    RowSender(
+            ImportWriter writer,
+            ReplicatedTable table,
+            MutationRewriter rewriter,
+            Waiter waiter,
+            Consumer<ReplicaNode> down) {
+        this.writer = writer;
+        this.table = table;
+        this.rewriter = rewriter;
+        this.waiter = waiter;
+        this.down = down;
+        batchBytesMax = Math.min(BATCH_BYTES, writer.bytesMax());
+    }
+
+    @Override
+    public void rows(RowCursor rows) throws IOException {
+        new CursorMutations(0, batchBytesMax / 2, each -> mutation(each.array(), 0, each.length()))
+                .encode(rows);
+    }
+
+    @Override
+    public void mutation(byte[] array, int offset, int length) throws IOException {
+        ByteWriter whole = rewriter.rewrite(array, offset, length);
+        for (ByteWriter part : MutationSplitter.of(whole, writer.bytesMax())) {
+            if (batchBytes + FRAMING_BYTES + part.length() > batchBytesMax) {
+                send();
+            }
+            batch.add(part);
+            batchBytes += FRAMING_BYTES + part.length();
+        }
+    }
+
+    /// Returns when all live replicas have acknowledged all rows so far.
+    void drain() throws IOException {
+        send();
+        while (!inFlight.isEmpty()) {
+            await(inFlight.remove());
+        }
+    }
+
+    private void send() throws IOException {
+        if (batch.isEmpty()) {
+            return;
+        }
+        if (inFlight.size() == IN_FLIGHT_MAX) {
+            await(inFlight.remove());
+        }
+        waiter.requireRunning();
+        inFlight.add(new Batch(batch, writer.write(table, batch, down)));
+        batch = new ArrayList<>();
+        batchBytes = 0;
+    }
+
+    /// Retries here, so that a short overload does not send the job back to its last checkpoint.
+    private void await(Batch sent) throws IOException {
+        CompletionStage<Void> written = sent.written;
+        for (int attempt = 1; ; attempt++) {
+            try {
+                waiter.await(written, "A write", WRITE_TIMEOUT);
+                return;
+            } catch (IOException | CqlException e) {
+                if (attempt == ATTEMPTS_MAX) {
+                    throw new TransientException(
+                            "Writing to the replicas failed: " + e.getMessage(), e);
+                }
+            }
+            waiter.pause(RETRY_PAUSE);
+            written = writer.write(table, sent.mutations, down);
+        }
+    }
+}

@@ -1,0 +1,231 @@
+package io.helenus.engine.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.EmbeddedResult;
+import io.helenus.engine.Helenus;
+import io.helenus.engine.error.CqlException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/// `RESTORE TABLE` on one node. `RestoreModelTest` covers clusters.
+@Timeout(300)
+final class RestoreTableTest {
+    private static final String KEYSPACE =
+            "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}";
+
+    @TempDir Path directory;
+
+    private final ManualClock clock = new ManualClock();
+    private Helenus node;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = start("node");
+        run(KEYSPACE, "CREATE TABLE ks.t (k int PRIMARY KEY, v text)");
+    }
+
+    private Helenus start(String name) throws IOException {
+        return Helenus.embedded()
+                .dataDirectory(directory.resolve(name))
+                .clock(clock.asClock())
+                .set("auto_snapshot", "false")
+                .set("backup_location", directory.resolve("location").toUri().toString())
+                .start();
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private void run(String... statements) {
+        for (String statement : statements) {
+            node.session().execute(statement);
+        }
+    }
+
+    private List<String> rows(String select) {
+        return node.session().execute(select.replace("SELECT", "SELECT JSON")).rows().stream()
+                .map(row -> String.valueOf(row.get(0)).replace("\"", ""))
+                .toList();
+    }
+
+    /// @return the row of `system_views.restores` once the restore has ended
+    private EmbeddedResult.Row restore(String target, String source) {
+        run("RESTORE TABLE ks.%s FROM TABLE %s".formatted(target, source));
+        while (true) {
+            EmbeddedResult.Row row =
+                    node.session()
+                            .execute(
+                                    "SELECT * FROM system_views.restores WHERE keyspace_name = 'ks' AND table_name = ?",
+                                    target)
+                            .one();
+            if (!"running".equals(row.get("status"))) {
+                return row;
+            }
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
+
+    private static String at(String table, Instant moment) {
+        return "%s WITH restore_timestamp = '%s'".formatted(table, moment);
+    }
+
+    private void assertRefused(String statement, String... message) {
+        assertThatThrownBy(() -> run(statement))
+                .isInstanceOf(CqlException.class)
+                .hasMessageContainingAll(message);
+    }
+
+    @Test
+    void restoresTheRowsAndTheSchemaOfAMoment() {
+        run("CREATE INDEX ON ks.t (v)", "INSERT INTO ks.t (k, v) VALUES (1, 'old') USING TTL 100");
+        Instant moment = clock.tick();
+        run("TRUNCATE ks.t", "ALTER TABLE ks.t ADD n int");
+        clock.tick();
+        run("INSERT INTO ks.t (k, n) VALUES (2, 7)");
+
+        EmbeddedResult.Row then = restore("old", at("ks.t", moment));
+        restore("latest", "ks.t");
+
+        assertThat(rows("SELECT * FROM ks.old WHERE v = 'old'")).containsExactly("{k: 1, v: old}");
+        assertThat(rows("SELECT ttl(v) AS left FROM ks.old")).containsExactly("{left: 98}");
+        assertThat(rows("SELECT * FROM ks.latest")).containsExactly("{k: 2, n: 7, v: null}");
+        assertThat(then.get("status")).isEqualTo("completed");
+        assertThat(then.get("source_table")).isEqualTo("ks.t");
+        assertThat(then.get("restore_timestamp")).isEqualTo(moment);
+        assertThat(then.get("bytes_restored")).isEqualTo(then.get("bytes_total")).isNotEqualTo(0L);
+    }
+
+    @Test
+    void aDroppedKeyspaceIsRestoredWithItsTypesToItsLastMoment() {
+        run(
+                "CREATE TYPE ks.point (x int, y int)",
+                "CREATE TABLE ks.places (k int PRIMARY KEY, p point)",
+                "INSERT INTO ks.places (k, p) VALUES (1, {x: 2, y: 3})");
+        clock.tick();
+        run("DROP KEYSPACE ks");
+        clock.tick();
+        assertRefused("RESTORE TABLE ks.places FROM TABLE ks.places", "create it before");
+        run(KEYSPACE);
+
+        restore("places", "ks.places");
+
+        assertThat(rows("SELECT * FROM ks.places")).containsExactly("{k: 1, p: {x: 2, y: 3}}");
+    }
+
+    @Test
+    void aRestoredCounterCountsOnAndCanBeRestoredAgain() {
+        String increment = "UPDATE ks.%s SET n = n + 5 WHERE k = 1";
+        run("CREATE TABLE ks.a (k int PRIMARY KEY, n counter)", increment.formatted("a"));
+        clock.tick();
+        restore("b", "ks.a");
+        run(increment.formatted("b"));
+        clock.tick();
+        restore("c", "ks.b");
+        run(increment.formatted("c"));
+
+        assertThat(rows("SELECT n FROM ks.c")).containsExactly("{n: 15}");
+    }
+
+    @Test
+    void aNewClusterRestoresFromTheLocationAlone() throws IOException {
+        for (int i = 0; i < 10; i++) { // so that the old cluster's schema epoch is the higher one
+            run("ALTER TABLE ks.t WITH comment = '%d'".formatted(i));
+        }
+        run("INSERT INTO ks.t (k, v) VALUES (1, 'kept')");
+        clock.tick();
+        node.close();
+        clock.tick();
+        node = start("new");
+        run(KEYSPACE);
+
+        restore("t", "ks.t");
+
+        assertThat(rows("SELECT * FROM ks.t")).containsExactly("{k: 1, v: kept}");
+    }
+
+    @Test
+    void aMomentOutsideTheWindowIsAnErrorThatNamesTheWindow() {
+        Instant created = clock.tick();
+        String restore = "RESTORE TABLE ks.copy FROM TABLE ";
+
+        assertRefused(restore + at("ks.t", created.minusSeconds(1)), "window " + created + " to ");
+        assertRefused(restore + at("ks.t", created.plusSeconds(60)), "window " + created + " to ");
+        assertThat(
+                        node.session()
+                                .execute("SELECT earliest FROM system_views.restorable_windows")
+                                .one()
+                                .get(0))
+                .isEqualTo(created);
+    }
+
+    @Test
+    void badStatementsAreRefused() {
+        String restore = "RESTORE TABLE ks.copy FROM TABLE ks.t WITH ";
+
+        assertRefused(restore + "restore_timestamp = 'noon'", "Invalid restore_timestamp 'noon'");
+        assertRefused(restore + "restore_timestamp = ''", "Invalid restore_timestamp ''");
+        assertRefused(restore + "comment = 'x'", "Unknown property 'comment'");
+        assertRefused("RESTORE TABLE ks.t FROM TABLE ks.t", "already existing table");
+        assertRefused("RESTORE TABLE ks.copy FROM TABLE ks.other", "ks.other", "no such table");
+        assertRefused("RESTORE TABLE system.copy FROM TABLE ks.t", "not user-modifiable");
+        assertRefused("RESTORE TABLE copy FROM TABLE t", "No keyspace has been specified");
+    }
+
+    @Test
+    void aDamagedArchiveFailsTheRestoreAndTheTableStaysUnusable() throws IOException {
+        run("INSERT INTO ks.t (k, v) VALUES (1, 'lost')");
+        Instant moment = clock.tick();
+        restore("intact", "ks.t");
+        try (Stream<Path> files = Files.walk(directory.resolve("location"))) {
+            for (Path chunk : files.filter(RestoreTableTest::isLogChunk).toList()) {
+                Files.write(chunk, new byte[(int) Files.size(chunk)]);
+            }
+        }
+
+        EmbeddedResult.Row failed = restore("copy", at("ks.t", moment));
+        node.close();
+        node = start("node");
+
+        assertThat(failed.get("status")).isEqualTo("failed");
+        assertThat(failed.get("message")).asString().contains("/log/", "is damaged");
+        for (String statement :
+                List.of(
+                        "SELECT * FROM ks.copy",
+                        "INSERT INTO ks.copy (k) VALUES (1)",
+                        "TRUNCATE ks.copy",
+                        "ALTER TABLE ks.copy ADD n int",
+                        "CREATE INDEX ON ks.copy (v)")) {
+            assertRefused(statement, "Table ks.copy is incomplete because its restore failed");
+        }
+        assertRefused("RESTORE TABLE ks.again FROM TABLE ks.copy", "had not completed");
+        run("DROP TABLE ks.copy");
+    }
+
+    private static boolean isLogChunk(Path file) {
+        Path folder = file.getParent();
+        return folder != null && folder.endsWith("log") && Files.isRegularFile(file);
+    }
+
+    @Test
+    void aNodeWithoutALocationNamesTheSetting() throws IOException {
+        node.close();
+        node = Helenus.embedded().dataDirectory(directory.resolve("node")).start();
+
+        assertRefused("RESTORE TABLE ks.copy FROM TABLE ks.t", "backup_location");
+        assertThat(rows("SELECT * FROM system_views.restorable_windows")).isEmpty();
+    }
+}
