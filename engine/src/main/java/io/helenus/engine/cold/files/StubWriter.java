@@ -21,6 +21,9 @@ import java.util.TreeMap;
 public final class StubWriter {
     private static final int CHUNK_BYTES = 128 << 10;
 
+    /// Always local: the encryption layer reads the start of a plain file too, and may be enabled later.
+    private static final int START_BYTES = 1 << 10;
+
     private final BlockFile stored;
 
     /// Their ends by their offsets; no two touch.
@@ -45,6 +48,7 @@ public final class StubWriter {
     public StoredObject write(
             BlockFile target, Decryption decryption, BlockCache cache, TransferListener listener)
             throws IOException {
+        addExtent(0, Math.min(START_BYTES, stored.size()));
         try (SSTableReader reader = SSTableReader.open(decryption.open(new Recorder()), cache)) {
             new SSTableVerifier(reader).verifyIndex();
         }

@@ -1,0 +1,13 @@
+package io.helenus.engine;
+
+import io.helenus.engine.node.Node;
+import io.helenus.engine.query.ClientState;
+
+/// Sessions on nodes that a test has started over its own file systems.
+public final class TestSessions {
+    private TestSessions() {}
+
+    public static EmbeddedSession of(Node node) {
+        return new EmbeddedSession(node.requests(), new ClientState("test"));
+    }
+}

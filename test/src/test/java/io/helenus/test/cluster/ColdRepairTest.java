@@ -1,0 +1,186 @@
+package io.helenus.test.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.EmbeddedResult;
+import io.helenus.engine.Helenus;
+import io.helenus.test.node.Waiting;
+import io.helenus.testing.Reserved;
+import io.helenus.tools.node.NodeTool;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Repair and bootstrap over cold SSTables, without hints. A session reads at `ONE` from its own node.
+@Tag("ci")
+@Timeout(600)
+@EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
+final class ColdRepairTest {
+    private static final int SENSORS = 50;
+    private static final String VERIFIED_AT =
+            "SELECT verified_at FROM system_views.repair_status WHERE keyspace_name = 'ks' AND table_name = 't'";
+
+    @TempDir private Path directory;
+    private final String network = Reserved.network();
+    private String port = "";
+    private final List<Helenus> nodes = new ArrayList<>();
+
+    @AfterEach
+    void stopCluster() {
+        nodes.reversed().forEach(Helenus::close);
+    }
+
+    private Helenus start(int node) throws IOException {
+        return Helenus.embedded()
+                .dataDirectory(directory.resolve("node" + node))
+                .set(
+                        "backup_location",
+                        Files.createDirectories(directory.resolve("store")).toUri().toString())
+                .set("listen_address", network + (1 + node))
+                .set("storage_port", port)
+                .set("seeds", network + 1)
+                .set("hinted_handoff_enabled", "false")
+                .set("auto_repair_enabled", "false")
+                .set("auto_repair_full_interval", "1s")
+                .set("archive_retention", "0s")
+                .set("read_request_timeout", "5m")
+                .set("write_request_timeout", "30s")
+                .set("memory_total", "512MiB")
+                .set("start_admin", "true")
+                .set("admin_address", "127.0.0.1")
+                .set("admin_port", "0")
+                .start();
+    }
+
+    @Test
+    void automaticRepairLeavesColdDataInTheStoreAndStillCopiesALateWrite() throws IOException {
+        port = Integer.toString(Reserved.port());
+        nodes.add(start(0));
+        nodes.add(start(1));
+        awaitUp();
+        cql(
+                0,
+                "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}");
+        cql(
+                0,
+                "CREATE TABLE ks.t (sensor int, at int, PRIMARY KEY (sensor, at)) WITH compaction ="
+                        + " {'class': 'TimeWindowCompactionStrategy'} AND cold_storage = {'after': '30d'}");
+        // The replicas flush at different times: the second window is cold on node 0, and shares an
+        // SSTable with hot rows on node 1.
+        writeWindow(0, 41);
+        nodetool(0, "flush", "ks");
+        nodetool(1, "flush", "ks");
+        writeWindow(1, 40);
+        nodetool(0, "flush", "ks");
+        writeWindow(2, 0);
+        assertThat(nodetool(0, "movecold")).contains("0 cold, 2 awaiting repair");
+        nodetool(0, "repair", "ks", "t");
+        assertThat(nodetool(0, "movecold")).contains("1 hot, 2 cold");
+        assertThat(nodetool(1, "movecold")).contains("1 hot, 1 cold");
+
+        missAndRepair(3, 0);
+        assertThat(fetchedBytes(0) + fetchedBytes(1)).isZero();
+
+        missAndRepair(-1, 41);
+
+        nodes.add(start(2));
+        awaitUp();
+        assertThat(cql(2, "SELECT * FROM ks.t").rows()).hasSize(3 * SENSORS + 2);
+    }
+
+    /// Node 1 misses a row, and gets it from a scheduled repair. Each of those is a full one.
+    private void missAndRepair(int at, int daysAgo) throws IOException {
+        nodetool(0, "disableautorepair");
+        nodes.removeLast().close();
+        awaitUp();
+        insert(0, at, daysAgo);
+        nodetool(0, "flush", "ks");
+        nodes.add(start(1));
+        awaitUp();
+        Instant begun = Instant.now();
+        nodetool(0, "enableautorepair");
+        Waiting.until(
+                "all ranges are verified",
+                () -> {
+                    Object verified = cql(0, VERIFIED_AT).one().get(0);
+                    return verified instanceof Instant time && time.isAfter(begun)
+                            ? null
+                            : "verified at " + verified;
+                });
+        assertThat(cql(1, "SELECT * FROM ks.t WHERE sensor = 0 AND at = ?", at).rows()).hasSize(1);
+    }
+
+    private void writeWindow(int at, int daysAgo) throws IOException {
+        for (int sensor = 0; sensor < SENSORS; sensor++) {
+            insert(sensor, at, daysAgo);
+        }
+        Waiting.until(
+                "both replicas have the rows",
+                () -> count(0) + count(1) == 2 * (at + 1) * SENSORS ? null : count(1) + " rows");
+    }
+
+    private int count(int node) {
+        return cql(node, "SELECT * FROM ks.t").rows().size();
+    }
+
+    private void insert(int sensor, int at, int daysAgo) {
+        long millis = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(daysAgo);
+        cql(
+                0,
+                "INSERT INTO ks.t (sensor, at) VALUES (?, ?) USING TIMESTAMP ?",
+                sensor,
+                at,
+                millis * 1_000);
+    }
+
+    private double fetchedBytes(int node) {
+        return (Double)
+                Objects.requireNonNull(
+                        cql(
+                                        node,
+                                        "SELECT value FROM system_views.metrics WHERE name = 'helenus_cold_fetched_bytes_total'")
+                                .one()
+                                .get(0));
+    }
+
+    private EmbeddedResult cql(int node, String statement, Object... values) {
+        return nodes.get(node).session().execute(statement, values);
+    }
+
+    private String nodetool(int node, String... arguments) {
+        int adminPort = nodes.get(node).adminAddress().orElseThrow().getPort();
+        List<String> all = new ArrayList<>(List.of("-p", Integer.toString(adminPort)));
+        all.addAll(List.of(arguments));
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        assertThat(NodeTool.run(all, out, out)).as(text::toString).isZero();
+        return text.toString();
+    }
+
+    private void awaitUp() throws IOException {
+        for (int i = 0; i < nodes.size(); i++) {
+            int node = i;
+            Waiting.until(
+                    "all nodes are up",
+                    () -> {
+                        String status = nodetool(node, "status");
+                        long up = status.lines().filter(line -> line.startsWith("UN")).count();
+                        return up == nodes.size() ? null : status;
+                    });
+        }
+    }
+}
