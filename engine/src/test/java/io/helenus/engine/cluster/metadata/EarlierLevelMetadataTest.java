@@ -25,12 +25,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// At feature level 2, the metadata log has exactly the bytes that a release of that level wrote.
-final class LevelTwoMetadataTest {
-    private static final String GOLDEN = "metadata-v3-level-2.bin";
+/// At an earlier feature level, the metadata log has exactly the bytes that a release of that level wrote.
+final class EarlierLevelMetadataTest {
     private static final List<String> AFTER_SNAPSHOT =
             List.of(
                     "CREATE TABLE ks.later (k int PRIMARY KEY, v text) WITH gc_grace_seconds = 60",
@@ -38,9 +38,13 @@ final class LevelTwoMetadataTest {
 
     @TempDir private Path directory;
 
-    private static ClusterState snapshot() {
+    private static String golden(int level) {
+        return "metadata-v%d-level-%d.bin".formatted(level + 1, level);
+    }
+
+    private static ClusterState snapshot(int level) {
         ClusterState state = ClusterFixture.members(3);
-        String release = new Release("0.1.0-SNAPSHOT", FeatureLevel.TWO).text();
+        String release = new Release("0.1.0-SNAPSHOT", level).text();
         for (int i = 1; i <= 3; i++) {
             state =
                     apply(
@@ -50,7 +54,7 @@ final class LevelTwoMetadataTest {
         }
         state =
                 ClusterFixture.run(
-                        apply(state, new ClusterTransformation.RaiseFeatureLevel(FeatureLevel.TWO)),
+                        apply(state, new ClusterTransformation.RaiseFeatureLevel(level)),
                         "CREATE KEYSPACE ks WITH replication = {'class':'SimpleStrategy','replication_factor':1}",
                         "CREATE TYPE ks.point (x int, y int)",
                         "CREATE TABLE ks.t (k int, c text, p frozen<point>, PRIMARY KEY (k, c))",
@@ -58,9 +62,10 @@ final class LevelTwoMetadataTest {
         return apply(state, new ClusterTransformation.StartLeave(host(3)));
     }
 
-    @Test
-    void itIsWrittenAsTheGoldenFile() throws IOException {
-        ClusterState state = snapshot();
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.TWO, FeatureLevel.THREE})
+    void itIsWrittenAsTheGoldenFile(int level) throws IOException {
+        ClusterState state = snapshot(level);
         try (MetadataLog log = MetadataLog.open(new NioMetadataFiles(directory), new Random(1))) {
             PendingRecords records =
                     new PendingRecords(log, new NodeIdentity(host(1), "Test", List.of()));
@@ -80,20 +85,21 @@ final class LevelTwoMetadataTest {
         }
         var _ =
                 GoldenFile.requireSame(
-                        GOLDEN, Files.readAllBytes(directory.resolve(MetadataLog.NAME)));
+                        golden(level), Files.readAllBytes(directory.resolve(MetadataLog.NAME)));
     }
 
-    @Test
-    void aNodeStartsFromTheGoldenFile() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.TWO, FeatureLevel.THREE})
+    void aNodeStartsFromTheGoldenFile(int level) throws IOException {
         Path node = Files.createDirectory(directory.resolve("1"));
-        Files.write(node.resolve(MetadataLog.NAME), GoldenFile.read(GOLDEN));
+        Files.write(node.resolve(MetadataLog.NAME), GoldenFile.read(golden(level)));
         ClusterState expected =
-                ClusterFixture.run(snapshot(), AFTER_SNAPSHOT.toArray(String[]::new));
+                ClusterFixture.run(snapshot(level), AFTER_SNAPSHOT.toArray(String[]::new));
 
         try (ServiceCluster cluster = new ServiceCluster(directory)) {
             ClusterState state = cluster.add(1).service.state();
 
-            assertThat(state.featureLevel()).isEqualTo(FeatureLevel.TWO);
+            assertThat(state.featureLevel()).isEqualTo(level);
             assertThat(state.hash()).isEqualTo(expected.hash());
             assertThat(state.schema()).isEqualTo(expected.schema());
             assertThat(state.relocations()).containsOnlyKeys("ks");
