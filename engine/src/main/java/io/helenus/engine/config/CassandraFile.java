@@ -240,8 +240,8 @@ final class CassandraFile {
         }
         if (!properties.getProperty("archive_command", "").isBlank()) {
             problems.add(
-                    ("archive_command must be empty: Helenus has no commit log archiving, so there would be no"
-                                    + " point-in-time restore; see incremental_backups (%s)")
+                    ("archive_command must be empty: Helenus does not run it; set backup_location for"
+                                    + " point-in-time restore (%s)")
                             .formatted(archiving));
         }
     }

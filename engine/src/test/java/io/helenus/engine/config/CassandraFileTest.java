@@ -171,7 +171,7 @@ class CassandraFileTest {
     void commitLogArchivingIsAnError() throws IOException {
         write("commitlog_archiving.properties", "archive_command=/bin/ln %path /backup/%name\n");
 
-        assertThat(problems("")).singleElement().asString().contains("no commit log archiving");
+        assertThat(problems("")).singleElement().asString().contains("set backup_location");
     }
 
     @Test
