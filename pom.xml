@@ -69,6 +69,7 @@
     <bcrypt.version>0.10.2</bcrypt.version>
     <aws-client.version>0.1.24</aws-client.version>
     <hardwood.version>1.1.0.Beta3</hardwood.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <duckdb.version>1.5.6.0</duckdb.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <uplot.version>1.6.30</uplot.version>
@@ -259,6 +260,11 @@
         <groupId>dev.hardwood</groupId>
         <artifactId>hardwood-core</artifactId>
         <version>${hardwood.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>${snappy.version}</version>
       </dependency>
       <dependency>
         <groupId>org.duckdb</groupId>

@@ -9,6 +9,7 @@ import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.client.DriverSessions;
 import io.helenus.tools.client.PageReader;
 import io.helenus.tools.client.Retries;
+import io.helenus.tools.parquet.ParquetOutput;
 import io.helenus.tools.records.CsvDialect;
 import io.helenus.tools.records.Inputs;
 import java.io.IOException;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "export",
         description =
-                "Exports a Helenus or Cassandra table to CSV or JSON lines. Run the same "
+                "Exports a Helenus or Cassandra table to CSV, JSON lines or Parquet. Run the same "
                         + "command again to resume an interrupted export.",
         sortOptions = false)
 final class ExportCommand extends BulkAction {
@@ -65,9 +66,9 @@ final class ExportCommand extends BulkAction {
 
     @Option(
             names = "--format",
-            paramLabel = "csv|json",
+            paramLabel = "csv|json|parquet",
             description =
-                    "The output format (default: json if the file name ends in .json or .jsonl, else csv).")
+                    "The output format (default: by the ending .json, .jsonl or .parquet, else csv).")
     private Optional<InputOptions.Format> format = Optional.empty();
 
     @Option(
@@ -138,12 +139,14 @@ final class ExportCommand extends BulkAction {
         InetSocketAddress address = node.address(PORT_DEFAULT, this::usage);
         ClientSecurity security = node.security(address, err(), this::usage);
         CsvDialect dialect = dialect();
-        if (format() == InputOptions.Format.JSON) {
+        if (format() != InputOptions.Format.CSV) {
             Stream.of(CsvOptions.DELIMITER, CsvOptions.NULL, CsvOptions.ESCAPE_FORMULAS)
                     .filter(this::isGiven)
                     .findFirst()
                     .ifPresent(option -> {
-                        throw usage("%s applies to CSV, but the output is JSON".formatted(option));
+                        throw usage(
+                                "%s applies to CSV, but the output is %s"
+                                        .formatted(option, format().title()));
                     });
         }
         if (output.toString().isEmpty()) {
@@ -168,7 +171,7 @@ final class ExportCommand extends BulkAction {
                                 chosen,
                                 where,
                                 limit,
-                                new RowFormat(format(), dialect, chosen, csv.escapesFormulas()),
+                                exportFormat(dialect, chosen),
                                 Math.min(
                                         THREADS_MAX,
                                         2 * Runtime.getRuntime().availableProcessors()));
@@ -226,9 +229,26 @@ final class ExportCommand extends BulkAction {
         return new CsvDialect(delimiter, QUOTE, QUOTE, (char) 0, nullMarker);
     }
 
+    private ExportFormat exportFormat(CsvDialect dialect, List<ColumnSchema> chosen)
+            throws BulkFailure {
+        if (format() != InputOptions.Format.PARQUET) {
+            return new RowFormat(format(), dialect, chosen, csv.escapesFormulas());
+        }
+        Optional<String> name = ParquetOutput.unsupportedName(chosen);
+        if (name.isPresent()) {
+            throw new BulkFailure(
+                    "the name %s has a dot, which a Parquet export cannot have; leave its column out with --columns"
+                            .formatted(name.get()));
+        }
+        return new ParquetFormat(chosen);
+    }
+
     private InputOptions.Format format() {
         return format.orElseGet(() -> {
             String name = output.toString().toLowerCase(Locale.ROOT);
+            if (name.endsWith(".parquet")) {
+                return InputOptions.Format.PARQUET;
+            }
             return name.endsWith(".json") || name.endsWith(".jsonl")
                     ? InputOptions.Format.JSON
                     : InputOptions.Format.CSV;

@@ -14,15 +14,13 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.tools.client.DriverFailures;
 import io.helenus.tools.client.PageReader;
-import java.io.FileOutputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -152,7 +150,7 @@ final class ExportJob {
             List<ColumnSchema> columns,
             String where,
             long limit,
-            RowFormat format,
+            ExportFormat format,
             int threads)
             throws IOException, BulkFailure, InterruptedException {
         startNanos = System.nanoTime();
@@ -289,7 +287,7 @@ final class ExportJob {
         return Long.parseLong(name.substring(name.indexOf('-') + 1));
     }
 
-    private void inOrder(CqlSession session, String query, long limit, RowFormat format)
+    private void inOrder(CqlSession session, String query, long limit, ExportFormat format)
             throws IOException, BulkFailure, InterruptedException {
         for (int i = 0; i < RANGES && rows.get() < limit; i++) {
             if (finished(i) == null) {
@@ -301,7 +299,7 @@ final class ExportJob {
     }
 
     private void inParallel(
-            PreparedStatement statement, CqlSession session, RowFormat format, int threads)
+            PreparedStatement statement, CqlSession session, ExportFormat format, int threads)
             throws IOException, BulkFailure, InterruptedException {
         AtomicInteger next = new AtomicInteger();
         AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
@@ -360,11 +358,10 @@ final class ExportJob {
     }
 
     private void export(
-            int range, PreparedStatement statement, CqlSession session, RowFormat format)
+            int range, PreparedStatement statement, CqlSession session, ExportFormat format)
             throws IOException, BulkFailure, InterruptedException {
         Path temporary = parts.resolve(range + TEMPORARY_ENDING);
         long count = 0;
-        StringBuilder text = new StringBuilder();
         BoundStatement bound = statement.bind(bound(range), bound(range + 1));
         int pageRows = PageReader.FIRST_PAGE_ROWS;
         try (FileChannel file =
@@ -373,19 +370,17 @@ final class ExportJob {
                                 StandardOpenOption.CREATE,
                                 StandardOpenOption.TRUNCATE_EXISTING,
                                 StandardOpenOption.WRITE);
-                Writer out =
-                        Channels.newWriter(
-                                file, StandardCharsets.UTF_8.newEncoder(), BUFFER_BYTES)) {
+                DataOutputStream out =
+                        new DataOutputStream(
+                                new BufferedOutputStream(
+                                        Channels.newOutputStream(file), BUFFER_BYTES))) {
             boolean more = true;
             while (more) {
                 AsyncResultSet page = pages.next(session, bound.setPageSize(pageRows));
                 int pageCount = page.remaining();
-                long pageChars = 0;
+                long pageBytes = 0;
                 for (Row row : page.currentPage()) {
-                    text.setLength(0);
-                    format.write(values(row), text);
-                    out.append(text);
-                    pageChars += text.length();
+                    pageBytes += format.write(values(row), out);
                     if (Thread.interrupted()) {
                         throw new InterruptedException();
                     }
@@ -395,7 +390,7 @@ final class ExportJob {
                 ByteBuffer next = page.getExecutionInfo().getPagingState();
                 more = next != null;
                 bound = bound.setPagingState(next);
-                pageRows = PageReader.nextPageRows(page, pageCount, pageChars);
+                pageRows = PageReader.nextPageRows(page, pageCount, pageBytes);
             }
             out.flush();
             file.force(true); // before its name says that it is whole
@@ -429,23 +424,21 @@ final class ExportJob {
     /// Makes the output of all parts.
     ///
     /// @return of how many files it consists
-    private int join(TableSchema table, RowFormat format) throws IOException {
+    private int join(TableSchema table, ExportFormat format) throws IOException {
         Path joined = parts.resolve(JOINED);
         delete(joined); // of one that was killed meanwhile
+        List<Path> ranges = new ArrayList<>();
+        for (int i = 0; i < RANGES; i++) {
+            Path part = finished(i);
+            if (part != null) {
+                ranges.add(part);
+            }
+        }
         int files = 1;
         if (splitBytes == 0) {
-            try (FileOutputStream out = new FileOutputStream(joined.toFile())) {
-                out.write(format.header().getBytes(StandardCharsets.UTF_8));
-                for (int i = 0; i < RANGES; i++) {
-                    Path part = finished(i);
-                    if (part != null) {
-                        long _ = Files.copy(part, out);
-                    }
-                }
-                out.getFD().sync(); // the parts go when it has its name
-            }
+            format.join(ranges, joined);
         } else {
-            files = split(joined, table, format);
+            files = format.split(ranges, Files.createDirectory(joined), table.name(), splitBytes);
             Files.deleteIfExists(output); // it was found empty
         }
         Files.move(joined, output, StandardCopyOption.ATOMIC_MOVE);
@@ -465,28 +458,6 @@ final class ExportJob {
             if (!path.endsWith(LOCK)) {
                 delete(path);
             }
-        }
-    }
-
-    private int split(Path directory, TableSchema table, RowFormat format) throws IOException {
-        Files.createDirectory(directory);
-        try (SplitFiles out =
-                new SplitFiles(
-                        directory,
-                        table.name(),
-                        format.fileEnding(),
-                        format.header().getBytes(StandardCharsets.UTF_8),
-                        format.quote(),
-                        splitBytes)) {
-            for (int i = 0; i < RANGES; i++) {
-                Path part = finished(i);
-                if (part != null) {
-                    try (InputStream in = Files.newInputStream(part)) {
-                        out.append(in);
-                    }
-                }
-            }
-            return out.finish();
         }
     }
 

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "import",
         description =
-                "Converts CSV or JSON files to SSTables and streams them to all replicas of a table.",
+                "Converts CSV, JSON or Parquet files to SSTables and streams them to all replicas of a table.",
         sortOptions = false)
 final class ImportCommand extends BulkAction {
     @Option(

@@ -2,6 +2,7 @@ package io.helenus.tools.bulk;
 
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.parquet.ParquetRows;
 import io.helenus.tools.records.CsvDialect;
 import io.helenus.tools.records.CsvRows;
 import io.helenus.tools.records.Inputs;
@@ -50,9 +51,17 @@ final class InputOptions {
                     CsvOptions.NULL,
                     CsvOptions.ESCAPE_FORMULAS);
 
+    private static final List<String> SPARK_MARKERS =
+            List.of("_SUCCESS", "_metadata", "_common_metadata");
+
     enum Format {
         CSV,
-        JSON
+        JSON,
+        PARQUET;
+
+        String title() {
+            return this == PARQUET ? "Parquet" : name();
+        }
     }
 
     enum Nulls {
@@ -79,10 +88,10 @@ final class InputOptions {
 
     @Option(
             names = "--format",
-            paramLabel = "csv|json",
+            paramLabel = "csv|json|parquet",
             description =
-                    "The input format: CSV, or JSON objects, one per line or in an array "
-                            + "(default: from the first file's name, else csv).")
+                    "The input format: CSV, JSON objects (one per line or in an array) or Parquet "
+                            + "(default: from the first file, else csv).")
     private Optional<Format> format = Optional.empty();
 
     @Mixin private CsvOptions csv = new CsvOptions();
@@ -138,7 +147,7 @@ final class InputOptions {
             parameterConsumer = ColumnNames.class,
             description =
                     "For CSV, the column of each field in order, with '-' to skip a field; for "
-                            + "JSON, the columns to load.")
+                            + "JSON and Parquet, the columns to load.")
     private List<String> columns = new ArrayList<>();
 
     @Option(
@@ -274,13 +283,23 @@ final class InputOptions {
             throw usage.wrong("--epoch-unit and --timestamp-format exclude each other");
         }
         files = expand(usage);
-        if (format() == Format.JSON) {
+        String first = files.getFirst();
+        if (format.isEmpty()
+                && (first.toLowerCase(Locale.ROOT).endsWith(".parquet")
+                        || ParquetRows.isParquet(Path.of(first)))) {
+            format = Optional.of(Format.PARQUET);
+        }
+        if (format() == Format.PARQUET) {
+            checkParquet(usage);
+        }
+        if (format() != Format.CSV) {
             OF_CSV.stream()
                     .filter(this::isGiven)
                     .findFirst()
                     .ifPresent(option -> {
                         throw usage.wrong(
-                                "%s applies to CSV, but the input is JSON".formatted(option));
+                                "%s applies to CSV, but the input is %s"
+                                        .formatted(option, format().title()));
                     });
         }
         csv.requireOther("--quote", dialect.quote(), usage);
@@ -291,6 +310,18 @@ final class InputOptions {
         }
         if (inputs.stream().filter(Inputs.STANDARD::equals).count() > 1) {
             throw usage.wrong("standard input can be read only once");
+        }
+    }
+
+    private void checkParquet(Usage usage) {
+        if (files.contains(Inputs.STANDARD)) {
+            throw usage.wrong(
+                    "Parquet cannot be read from standard input: its index is at the end of the file");
+        }
+        for (String option : List.of("--charset", "--comment")) {
+            if (isGiven(option)) {
+                throw usage.wrong("%s applies to text, but the input is Parquet".formatted(option));
+            }
         }
     }
 
@@ -344,7 +375,8 @@ final class InputOptions {
     }
 
     private static boolean isHidden(Path path) {
-        return String.valueOf(path.getFileName()).startsWith(".");
+        String name = String.valueOf(path.getFileName());
+        return name.startsWith(".") || SPARK_MARKERS.contains(name);
     }
 
     /// What the options say, and once the first file was opened, what it shows beyond that.
@@ -405,10 +437,11 @@ final class InputOptions {
         }
     }
 
+    /// 0 if progress cannot be measured in bytes.
     long totalBytes() throws IOException {
         long total = 0;
         for (String input : files) {
-            if (input.equals(Inputs.STANDARD)) {
+            if (input.equals(Inputs.STANDARD) || format() == Format.PARQUET) {
                 return 0;
             }
             total += Files.size(Path.of(input));

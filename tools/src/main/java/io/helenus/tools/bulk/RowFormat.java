@@ -7,11 +7,20 @@ import io.helenus.tools.values.FormulaEscaping;
 import io.helenus.tools.values.LiteralStyle;
 import io.helenus.tools.values.ValueReader;
 import io.helenus.tools.values.ValueWriter;
+import java.io.DataOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Writes rows as CSV or JSON lines, so that `write` reads them as they were. Immutable.
-final class RowFormat {
+final class RowFormat implements ExportFormat {
+    private static final int ROW_CHARS = 256;
+
     private final InputOptions.Format format;
     private final CsvDialect dialect;
     private final List<ColumnSchema> columns;
@@ -33,7 +42,7 @@ final class RowFormat {
     }
 
     /// The line before the rows; empty for JSON.
-    String header() {
+    private String header() {
         if (format == InputOptions.Format.JSON) {
             return "";
         }
@@ -47,26 +56,58 @@ final class RowFormat {
         return out.append('\n').toString();
     }
 
-    /// All that rows of two files must have in common to be of one.
-    String description() {
+    @Override
+    public String description() {
         return format == InputOptions.Format.JSON
                 ? ""
                 : header() + dialect.nullMarker() + (escapesFormulas ? "\nformulas escaped" : "");
     }
 
-    /// How names of files end.
-    String fileEnding() {
-        return format == InputOptions.Format.JSON ? ".json" : ".csv";
+    @Override
+    public int write(List<byte @Nullable []> row, DataOutputStream part)
+            throws IOException, BulkFailure {
+        StringBuilder text = new StringBuilder(ROW_CHARS);
+        write(row, text);
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        part.write(bytes);
+        return bytes.length;
     }
 
-    /// Within which a row may have lines of its own; 0 if it never has.
-    char quote() {
-        return format == InputOptions.Format.JSON ? 0 : dialect.quote();
+    @Override
+    public void join(List<Path> parts, Path file) throws IOException {
+        try (FileOutputStream out = new FileOutputStream(file.toFile())) {
+            out.write(header().getBytes(StandardCharsets.UTF_8));
+            for (Path part : parts) {
+                long _ = Files.copy(part, out);
+            }
+            out.getFD().sync();
+        }
     }
 
-    /// @param row a value for each column
+    @Override
+    public int split(List<Path> parts, Path directory, String name, long fileBytes)
+            throws IOException {
+        boolean isJson = format == InputOptions.Format.JSON;
+        byte[] header = header().getBytes(StandardCharsets.UTF_8);
+        try (SplitFiles out =
+                new SplitFiles(
+                        directory,
+                        name,
+                        isJson ? ".json" : ".csv",
+                        header,
+                        isJson ? 0 : dialect.quote(),
+                        fileBytes)) {
+            for (Path part : parts) {
+                try (InputStream in = Files.newInputStream(part)) {
+                    out.append(in);
+                }
+            }
+            return out.finish();
+        }
+    }
+
     /// @throws BulkFailure if a value would be taken for null
-    void write(List<byte @Nullable []> row, StringBuilder out) throws BulkFailure {
+    private void write(List<byte @Nullable []> row, StringBuilder out) throws BulkFailure {
         if (format == InputOptions.Format.JSON) {
             json(row, out);
             return;

@@ -6,7 +6,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Cuts rows into files of about equal size, at the ends of rows; each begins with the header. One
@@ -70,7 +69,7 @@ final class SplitFiles implements AutoCloseable {
     private OutputStream open() throws IOException {
         OutputStream open = out;
         if (open == null) {
-            String file = String.format(Locale.ROOT, "%s-%05d%s", name, ++files, ending);
+            String file = ExportFormat.fileName(name, ++files, ending);
             open = new BufferedOutputStream(Files.newOutputStream(directory.resolve(file)));
             out = open;
             open.write(header);

@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /// `helenus bulk write`.
 @Command(
         name = "write",
-        description = "Converts CSV or JSON files to SSTables offline.",
+        description = "Converts CSV, JSON or Parquet files to SSTables offline.",
         sortOptions = false)
 final class WriteCommand extends BulkAction {
     @Option(

@@ -8,6 +8,7 @@ import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.tools.parquet.ParquetRows;
 import io.helenus.tools.records.Inputs;
 import io.helenus.tools.records.RawRow;
 import io.helenus.tools.records.ReplayedRows;
@@ -25,7 +26,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// From files of rows to a directory of SSTables: what `write` does, and `import` to begin with.
 final class WriteJob {
@@ -88,7 +88,7 @@ final class WriteJob {
         Inputs opener = new Inputs(input.charset(usage));
         List<String> names = input.inputs();
         requireUsable(options.rejects(output), output);
-        try (Rows first = open(names.getFirst(), opener, table)) {
+        try (Rows first = open(names.getFirst(), opener, table, true)) {
             Charset charset = opener.lastCharset();
             List<String> header = header(names.getFirst(), first);
             RowPlan plan = plan(table, header);
@@ -116,7 +116,7 @@ final class WriteJob {
                         Stream.generate(() -> mapper(plan, forms, passedOver))
                                 .limit(threads)
                                 .toList();
-                BulkSummary summary = write(writer, ingest, mappers, header, rows, opener);
+                BulkSummary summary = write(writer, ingest, mappers, header, rows, opener, table);
                 double seconds = (System.nanoTime() - start) / NANOS_PER_SECOND;
                 long same = table.hasStatic() ? 0 : summary.rowsAdded() - summary.rowsStored();
                 return new Result(
@@ -177,7 +177,8 @@ final class WriteJob {
             List<RowMapper> mappers,
             List<String> header,
             Rows first,
-            Inputs opener)
+            Inputs opener,
+            TableSchema table)
             throws IOException, BulkFailure, InterruptedException {
         long total = input.totalBytes();
         long start = System.nanoTime();
@@ -193,7 +194,7 @@ final class WriteJob {
             ingest.readAll(first);
             List<String> names = input.inputs();
             for (String name : names.subList(1, names.size())) {
-                try (Rows rows = open(name, opener, null)) {
+                try (Rows rows = open(name, opener, table, false)) {
                     List<String> other = header(name, rows);
                     if (!other.equals(header)) {
                         throw new BulkFailure(
@@ -262,9 +263,24 @@ final class WriteJob {
                 passedOver.stream().sorted().toList());
     }
 
-    /// @param table if it is the first file, else null
-    private Rows open(String name, Inputs opener, @Nullable TableSchema table) throws IOException {
-        return input.open(name, opener, standardInput, options.recordCharsMax(), table, usage);
+    private Rows open(String name, Inputs opener, TableSchema table, boolean isFirst)
+            throws IOException, BulkFailure {
+        if (input.format() == InputOptions.Format.PARQUET) {
+            RowPlan plan = RowPlan.ofJson(table, input.columns());
+            return new ParquetRows(
+                    name,
+                    field -> {
+                        int index = plan.index(field);
+                        return index < 0 ? null : plan.columns().get(index).type();
+                    });
+        }
+        return input.open(
+                name,
+                opener,
+                standardInput,
+                options.recordCharsMax(),
+                isFirst ? table : null,
+                usage);
     }
 
     private List<String> header(String name, Rows rows) throws IOException, BulkFailure {
@@ -285,7 +301,7 @@ final class WriteJob {
     }
 
     private RowPlan plan(TableSchema table, List<String> header) throws BulkFailure {
-        if (input.format() == InputOptions.Format.JSON) {
+        if (input.format() != InputOptions.Format.CSV) {
             return RowPlan.ofJson(table, input.columns());
         }
         if (!input.columns().isEmpty()) {

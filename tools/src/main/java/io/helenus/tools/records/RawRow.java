@@ -38,6 +38,13 @@ public final class RawRow {
         this(file, line, text, NO_FIELDS, NO_QUOTES, null);
     }
 
+    /// A record of a binary input, converted to a JSON object.
+    ///
+    /// @param problem why it cannot be a row, or null
+    public static RawRow ofJson(String file, long number, String text, @Nullable String problem) {
+        return new RawRow(file, number, text, NO_FIELDS, NO_QUOTES, problem);
+    }
+
     public String place() {
         return file + ":" + line;
     }
