@@ -22,6 +22,8 @@ final class NodeBackup implements Runnable, TransferListener {
     /// How often a transfer checks that its backup has not been deleted.
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    private static final long STEP_BYTES = 4 << 10;
+
     private final BackupEnvironment environment;
     private final BackupMetrics metrics;
     private final Attempt attempt;
@@ -117,10 +119,14 @@ final class NodeBackup implements Runnable, TransferListener {
 
     @Override
     public void transferred(long bytes) throws IOException {
-        environment.throttle().charge(bytes);
-        uploadedBytes.addAndGet(bytes);
-        metrics.uploaded(bytes);
-        requireWanted();
+        // In small steps, because the throttle's waits cannot be interrupted.
+        for (long left = bytes; left > 0; left -= STEP_BYTES) {
+            long step = Math.min(left, STEP_BYTES);
+            environment.throttle().charge(step);
+            uploadedBytes.addAndGet(step);
+            metrics.uploaded(step);
+            requireWanted();
+        }
     }
 
     @Override

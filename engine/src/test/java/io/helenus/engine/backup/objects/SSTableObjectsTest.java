@@ -1,0 +1,218 @@
+package io.helenus.engine.backup.objects;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.objectstore.DirectoryStore;
+import io.helenus.engine.objectstore.ObjectStore;
+import io.helenus.engine.objectstore.StoreLocation;
+import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.files.StorageFiles;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Uploads, references and garbage collection in a directory. Races are forced by running one side in the middle of a
+/// store operation of the other.
+final class SSTableObjectsTest {
+    @TempDir private Path directory;
+
+    private final StorageFiles files = new NioStorageFiles();
+    private final AtomicLong nanos = new AtomicLong();
+    private final AtomicLong uploaded = new AtomicLong();
+    private Sleeper sleeper = time -> nanos.addAndGet(time.toNanos());
+
+    @FunctionalInterface
+    private interface Hook {
+        void before(String method, String key) throws IOException;
+    }
+
+    private ObjectStore store() {
+        return new DirectoryStore(
+                new StoreLocation.Directory(directory.resolve("store")), new Random()::nextLong);
+    }
+
+    private SSTableObjects objects() {
+        return objects((_, _) -> {});
+    }
+
+    private SSTableObjects objects(Hook hook) {
+        ObjectStore store = store();
+        ObjectStore hooked =
+                (ObjectStore)
+                        Proxy.newProxyInstance(
+                                getClass().getClassLoader(),
+                                new Class<?>[] {ObjectStore.class},
+                                (_, method, arguments) -> {
+                                    if (arguments != null && arguments[0] instanceof String key) {
+                                        hook.before(method.getName(), key);
+                                    }
+                                    try {
+                                        return method.invoke(store, arguments);
+                                    } catch (InvocationTargetException e) {
+                                        throw Objects.requireNonNull(e.getCause());
+                                    }
+                                });
+        return new SSTableObjects(
+                hooked, nanos::get, time -> sleeper.sleep(time), UUID::randomUUID);
+    }
+
+    private Path file(int seed) throws IOException {
+        byte[] content = new byte[200_000];
+        new Random(seed).nextBytes(content);
+        return Files.write(directory.resolve(seed + ".sst"), content);
+    }
+
+    private StoredObject upload(String reference, Path file) throws IOException {
+        SSTableObjects objects = objects();
+        SSTableUploader uploader = new SSTableUploader(objects, files);
+        StoredObject object = uploader.identify(file, TransferListener.NONE);
+        objects.reference(reference, List.of(object));
+        uploader.upload(object, file, uploaded::addAndGet);
+        return object;
+    }
+
+    private StoredObject garbage(int seed) throws IOException {
+        StoredObject object = upload("old", file(seed));
+        objects().release("old");
+        return object;
+    }
+
+    private Path stored(String key) {
+        return directory.resolve("store").resolve(key);
+    }
+
+    @Test
+    void anObjectIsUploadedOnceAndStaysUntilItsLastReferenceIsReleased() throws IOException {
+        StoredObject object = upload("a/1", file(1));
+        assertThat(upload("b/1", file(1))).isEqualTo(object);
+        assertThat(uploaded).hasValue(object.bytes());
+        objects().release("a/1");
+        assertThat(objects().collectGarbage().objects()).isZero();
+        objects().download(object, files, directory.resolve("copy"), TransferListener.NONE);
+        assertThat(directory.resolve("copy")).hasSameBinaryContentAs(file(1));
+        objects().release("b/1");
+        assertThat(objects().collectGarbage())
+                .isEqualTo(new SSTableObjects.Collected(1, object.bytes()));
+        assertThat(store().list("")).isEmpty();
+    }
+
+    @Test
+    void aReferenceWrittenJustBeforeTheSweepSavesItsObject() throws IOException {
+        StoredObject object = garbage(1);
+        SSTableObjects collector =
+                objects((method, key) -> {
+                    if (method.equals("put") && key.startsWith("sweeps/")) {
+                        var _ = upload("new", file(1));
+                    }
+                });
+        assertThat(collector.collectGarbage().objects()).isZero();
+        assertThat(stored(object.key())).exists();
+    }
+
+    @Test
+    void anUploadWaitsForTheSweepThatDeletesItsObject() throws IOException {
+        StoredObject object = garbage(1);
+        sleeper =
+                _ -> {
+                    throw new InterruptedIOException("waiting");
+                };
+        SSTableObjects collector =
+                objects((method, key) -> {
+                    if (method.equals("delete") && key.equals(object.key())) {
+                        assertThatThrownBy(() -> upload("new", file(1))).hasMessage("waiting");
+                        var _ = upload("unrelated", file(2));
+                    }
+                });
+        assertThat(collector.collectGarbage().objects()).isOne();
+        objects().verify(upload("new", file(1)), TransferListener.NONE);
+    }
+
+    @Test
+    void theSweepOfACrashedCollectorExpires() throws IOException {
+        StoredObject object = garbage(1);
+        HashLists.write(store(), "sweeps/crashed", List.of(object.sha256()));
+        Files.setLastModifiedTime(stored("sweeps/crashed"), FileTime.from(Instant.EPOCH));
+        var _ = upload("new", file(1));
+        assertThat(nanos).hasValue(0);
+        var _ = garbage(2);
+        assertThat(objects().collectGarbage().objects()).isOne();
+        assertThat(store().list("sweeps/")).isEmpty();
+    }
+
+    @Test
+    void aCollectorAnnouncesItsSweepAgainWhenTheLeaseHasEnded() throws IOException {
+        var _ = garbage(1);
+        var _ = garbage(2);
+        List<String> steps = new ArrayList<>();
+        SSTableObjects collector =
+                objects((method, key) -> {
+                    if (method.equals("put") || method.equals("delete")) {
+                        steps.add(method + " " + key.substring(0, key.indexOf('/')));
+                    }
+                    if (method.equals("delete") && key.startsWith("sstables/")) {
+                        nanos.addAndGet(Sweeps.LEASE.toNanos());
+                    }
+                });
+        assertThat(collector.collectGarbage().objects()).isEqualTo(2);
+        assertThat(String.join(", ", steps))
+                .isEqualTo(
+                        "put sweeps, delete sstables, delete sweeps, put sweeps, delete sstables, delete sweeps");
+    }
+
+    @Test
+    void aDamagedReferenceStopsTheCollection() throws IOException {
+        StoredObject object = upload("a", file(1));
+        String text = Files.readString(stored("references/a"));
+        Files.writeString(stored("references/a"), text.replace(object.sha256(), "0".repeat(64)));
+        assertThatThrownBy(() -> objects().collectGarbage())
+                .hasMessageContaining("references/a is damaged");
+        assertThat(stored(object.key())).exists();
+    }
+
+    @Test
+    void aDamagedObjectIsNotDownloadedAndIsReplacedOnceVerified() throws IOException {
+        StoredObject object = upload("a", file(1));
+        Files.write(stored(object.key()), Files.readAllBytes(file(2)));
+        Path copy = directory.resolve("copy");
+        assertThatThrownBy(() -> objects().download(object, files, copy, TransferListener.NONE))
+                .isInstanceOf(DamagedObjectException.class);
+        assertThat(copy).doesNotExist();
+        assertThatThrownBy(() -> objects().verify(object, TransferListener.NONE))
+                .hasMessageContaining(object.key() + " is damaged: its SHA-256 is");
+        var _ = upload("b", file(1));
+        assertThat(stored(object.key())).hasSameBinaryContentAs(file(1));
+        assertThat(store().list("damaged/")).isEmpty();
+    }
+
+    @Test
+    void aFileThatChangesAfterItWasHashedIsNotStored() throws IOException {
+        SSTableUploader uploader = new SSTableUploader(objects(), files);
+        StoredObject object = uploader.identify(file(1), TransferListener.NONE);
+        assertThatThrownBy(() -> uploader.upload(object, file(2), TransferListener.NONE))
+                .hasMessageContaining("no longer matches its hash");
+        assertThat(stored(object.key())).doesNotExist();
+    }
+
+    @Test
+    void aDocumentOfANewerReleaseIsNotCalledDamaged() throws IOException {
+        store().put("x", "{\"version\":2}".getBytes(StandardCharsets.UTF_8));
+        assertThatThrownBy(() -> JsonDocuments.read(store(), "x"))
+                .isNotInstanceOf(DamagedObjectException.class)
+                .hasMessageContaining("newer version 2");
+    }
+}
