@@ -1,0 +1,333 @@
+#!/usr/bin/python3
+"""Backs up three secure, encrypted nodes under load, destroys them, and restores into two nodes and into five.
+
+With S3 (SeaweedFS, from test/s3/server.py), the backup also meets faults of the store. A second backup of the
+unchanged cluster must upload less than 1 % of its size. Needs python3-cassandra.
+
+    test/cluster/backup.py s3|directory [ADDRESS_PREFIX]      (default: 127.0.29.)
+"""
+
+import json
+import logging
+import os
+import random
+import re
+import shutil
+import ssl
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import urllib.request
+import warnings
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
+from pathlib import Path
+from typing import Any
+
+from cassandra import ConsistencyLevel, Unauthorized
+from cassandra.auth import PlainTextAuthProvider
+from cassandra.cluster import Cluster
+from cassandra.concurrent import execute_concurrent_with_args
+
+warnings.filterwarnings("ignore")
+logging.getLogger("cassandra").setLevel(logging.CRITICAL)
+
+ROOT = Path(__file__).resolve().parents[2]
+PREFIX = sys.argv[2] if len(sys.argv) > 2 else "127.0.29."
+ROWS, GROUPS, COUNTERS = 2000, 10, 50
+# A compaction between two backups would change the SSTables of an unchanged table.
+MANUAL = "WITH compaction = {'class': 'SizeTieredCompactionStrategy', 'enabled': false}"
+SCHEMA = [
+    "CREATE KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}",
+    f"CREATE TABLE shop.items (id int PRIMARY KEY, g int, name text) {MANUAL}",
+    f"CREATE TABLE shop.photos (id int PRIMARY KEY, photo blob) {MANUAL}",
+    f"CREATE TABLE shop.hits (id int PRIMARY KEY, n counter) {MANUAL}",
+    f"CREATE TABLE shop.events (id int PRIMARY KEY) {MANUAL}",
+    "CREATE INDEX ON shop.items (name)",
+    "CREATE MATERIALIZED VIEW shop.by_g AS SELECT * FROM shop.items WHERE g IS NOT NULL AND id IS NOT NULL"
+    " PRIMARY KEY (g, id)",
+    "CREATE FUNCTION shop.plus (a int, b int) RETURNS NULL ON NULL INPUT RETURNS int LANGUAGE java"
+    " AS 'return a + b;'",
+    "CREATE AGGREGATE shop.total (int) SFUNC plus STYPE int INITCOND 0",
+    "CREATE ROLE staff",
+    "CREATE ROLE readers",
+    "CREATE ROLE \"Ann O'Neil\" WITH LOGIN = true AND PASSWORD = 'secret' AND ACCESS FROM CIDRS {'local'}",
+    "GRANT staff TO \"Ann O'Neil\"",
+    "GRANT readers TO \"Ann O'Neil\"",
+    "GRANT readers TO staff",
+    "GRANT SELECT, UNMASK ON shop.items TO readers",
+    "GRANT EXECUTE ON FUNCTION shop.plus(int, int) TO staff",
+    "ADD IDENTITY 'spiffe://helenus/ann' TO ROLE 'staff'",
+    "CREATE SERVICE LEVEL \"Reports\" WITH shares = 100 AND timeout = 30s AND requests_per_second = 5000",
+    "ATTACH SERVICE LEVEL \"Reports\" TO staff",
+]
+CATALOG = [
+    "DESCRIBE KEYSPACE shop WITH INTERNALS",
+    "LIST ROLES",
+    "LIST ALL PERMISSIONS OF \"Ann O'Neil\"",
+    "LIST ALL SERVICE LEVELS",
+    "LIST ALL ATTACHED SERVICE LEVELS",
+    "SELECT role, member_of FROM system_auth.roles",
+    "SELECT * FROM system_auth.identity_to_role",
+]
+
+work = Path(tempfile.mkdtemp(prefix="helenus-backup-"))
+started = time.monotonic()
+environment = {name: value for name, value in os.environ.items() if not name.startswith("AWS_")}
+environment |= {"HOME": str(work)}  # `helenus cluster` remembers its directory there
+environment |= {"AWS_ACCESS_KEY_ID": "helenus", "AWS_SECRET_ACCESS_KEY": "helenus-secret"}
+environment |= {"HELENUS_JVM_OPTS": "-Xmx256m -XX:TieredStopAtLevel=1"}
+
+
+def step(text: str) -> None:
+    print(f"{time.monotonic() - started:4.0f} s  {text}", flush=True)
+
+
+def helenus(*arguments: object, code: int = 0, **variables: str) -> str:
+    command = [str(ROOT / "tools/bin/helenus"), *map(str, arguments)]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=400, env=environment | variables)
+    assert done.returncode == code, (arguments, done.stdout, done.stderr)
+    return done.stdout + done.stderr
+
+
+class Store:
+    """A directory, or a bucket behind the fault proxy."""
+
+    def __init__(self, kind: str, cleanup: ExitStack) -> None:
+        self.endpoint = ""
+        self.location = f"file://{work}/location"
+        if kind == "s3":
+            server = subprocess.Popen([ROOT / "test/s3/server.py", work / "s3"], text=True,
+                                      stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+            cleanup.enter_context(server)  # closes its input, which ends it
+            assert server.stdout
+            self.endpoint = server.stdout.readline().split()[-1]
+            self.location = f"s3://helenus/backups?endpoint={self.endpoint}"
+
+    def control(self, method: str, path: str) -> str:
+        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
+        with opener.open(urllib.request.Request(self.endpoint + path, method=method), timeout=60) as response:
+            return response.read().decode()
+
+    @contextmanager
+    def fault(self, rule: str) -> Iterator[None]:
+        if self.endpoint:
+            self.control("POST", f"/_faults?kind={rule}")
+        yield
+        if self.endpoint:
+            self.control("POST", "/_faults?kind=none")
+
+    def written(self) -> int:
+        """Bytes written outside the archive: in all for a directory, since the last call for a bucket."""
+        if not self.endpoint:
+            files = [file for file in (work / "location").rglob("*") if "archive" not in file.parts]
+            return sum(file.stat().st_size for file in files if file.is_file() and file.parent.name[0] != ".")
+        requests = [line.split() for line in self.control("GET", "/_requests").splitlines()]
+        return sum(int(each[2]) for each in requests if each[0] == "PUT" and "/archive/" not in each[1])
+
+    def replace(self, key: str, content: bytes | None) -> None:
+        if not self.endpoint:
+            file = work / "location" / key
+            file.unlink() if content is None else file.write_bytes(content)
+            return
+        self.request(key, *(["-X", "DELETE"] if content is None else ["-X", "PUT", "--data-binary", "@-"]),
+                     content=content)
+
+    def read(self, key: str) -> bytes:
+        return self.request(key) if self.endpoint else (work / "location" / key).read_bytes()
+
+    def request(self, key: str, *options: str, content: bytes | None = None) -> bytes:
+        command = ["curl", "-sf", "--noproxy", "*", "--aws-sigv4", "aws:amz:us-east-1:s3", "-u",
+                   "helenus:helenus-secret", "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD", *options]
+        url = f"{self.endpoint}/helenus/backups/{key}"
+        return subprocess.run([*command, url], input=content, capture_output=True, check=True).stdout
+
+
+class Nodes:
+    def __init__(self, count: int, first: int) -> None:
+        self.data = work / f"cluster{count}"
+        self.address = f"{PREFIX}{first}"
+        self.options = ["--host", self.address, "--cqlshrc", self.data / "security/cqlshrc"]
+
+    def backup(self, *arguments: object, code: int = 0) -> str:
+        return helenus("backup", *arguments, *self.options, code=code)
+
+    @contextmanager
+    def session(self, user: str = "cassandra", password: str = "") -> Iterator[Any]:
+        credentials = (self.data / "security/credentials").read_text()
+        login = PlainTextAuthProvider(user, password or credentials.split("password = ")[1].strip())
+        tls = ssl.create_default_context(cafile=self.data / "security/ca.pem")
+        tls.check_hostname = False
+        with Cluster([self.address], ssl_context=tls, auth_provider=login, connect_timeout=60,
+                     control_connection_timeout=60, schema_metadata_enabled=False) as cluster:
+            session = cluster.connect()
+            session.default_consistency_level = ConsistencyLevel.QUORUM
+            session.default_timeout = 60
+            session.default_fetch_size = 100
+            yield session
+
+
+@contextmanager
+def cluster(count: int, first: int, *settings: str) -> Iterator[Nodes]:
+    nodes = Nodes(count, first)
+    timeouts = [f"{kind}_request_timeout=60s" for kind in ("read", "range", "write", "counter_write")]
+    options = [f"--set={each}" for each in (*settings, *timeouts, "user_defined_functions_enabled=true")]
+    try:
+        helenus("cluster", "start", "--secure", "--nodes", f"dc1:{count}", "--data", nodes.data,
+                "--first-address", nodes.address, *options)
+        yield nodes
+    finally:
+        helenus("cluster", "stop", "--data", nodes.data)
+    shutil.rmtree(nodes.data)
+
+
+def photo(key: int) -> bytes:
+    return random.Random(key).randbytes(4000)
+
+
+def fill(nodes: Nodes, session: Any) -> None:
+    helenus("node", *nodes.options, "updatecidrgroup", "local", "127.0.0.0/8")
+    for statement in SCHEMA:
+        session.execute(statement)
+
+    def write(statement: str, values: Any) -> None:
+        execute_concurrent_with_args(session, session.prepare(statement), values, concurrency=32)
+
+    write("INSERT INTO shop.items (id, g, name) VALUES (?, ?, ?)",
+          [(key, key % GROUPS, f"name {key % 100}") for key in range(ROWS + 100)])
+    write("DELETE FROM shop.items WHERE id = ?", [(key,) for key in range(ROWS, ROWS + 100)])
+    write("INSERT INTO shop.photos (id, photo) VALUES (?, ?)", [(key, photo(key)) for key in range(ROWS)])
+    write("UPDATE shop.hits SET n = n + 1 WHERE id = ?", [(key % COUNTERS,) for key in range(COUNTERS * 6)])
+
+
+def catalog(session: Any) -> list[list[str]]:
+    return [sorted(map(str, session.execute(query))) for query in CATALOG]
+
+
+def back_up_under_load(nodes: Nodes, session: Any, store: Store) -> int:
+    """Returns how many events were acknowledged before the backup began."""
+    acknowledged, failures, stop = [], [], threading.Event()
+
+    def load() -> None:
+        try:
+            while not stop.wait(0.002):
+                session.execute(f"INSERT INTO shop.events (id) VALUES ({len(acknowledged)})")
+                acknowledged.append(True)
+        except Exception as failure:
+            failures.append(failure)
+
+    writer = threading.Thread(target=load, daemon=True)
+    writer.start()
+    if store.endpoint:
+        with store.fault("denied&method=PUT&path=/sstables/"):
+            output = nodes.backup("create", "--name", "loaded", code=1)
+        assert re.search(f"Node {PREFIX}3:7000: .*/sstables/.*AccessDenied", output), output
+        step("a store that refuses uploads is reported by name")
+    while len(acknowledged) < 100 and not failures:
+        time.sleep(0.1)
+    before = len(acknowledged)
+    with store.fault("throttle&every=3&count=30"):
+        output = nodes.backup("create", "--name", "loaded")
+    stop.set()
+    writer.join()
+    assert "complete: 3 nodes" in output and not failures, (output, failures)
+    step(f"{output.strip().splitlines()[-1]}; {len(acknowledged) - before} writes meanwhile")
+    return before
+
+
+def back_up_unchanged(nodes: Nodes, store: Store) -> dict[str, Any]:
+    with store.fault("lose&every=4&count=10"):
+        nodes.backup("create", "--name", "quiet")
+    before = store.written()
+    nodes.backup("create", "--name", "again")
+    written = store.written() - (0 if store.endpoint else before)
+    summary = json.loads(helenus("backup", "list", "--from", store.location, "--json"))["backups"][0]
+    size = sum(node["bytes"] for node in summary["nodes"])
+    assert summary["name"] == "loaded" and written < size / 100, (summary, written)
+    step(f"a backup of the unchanged cluster wrote {written} bytes, {100 * written / size:.2f} % of {size}")
+    nodes.backup("delete", "--name", "quiet")
+    return summary
+
+
+def verify(store: Store, summary: dict[str, Any]) -> None:
+    """Damages one object and removes another, then puts them back."""
+    folder = f"manifests/{summary['id']}/{summary['attempt']}/{summary['nodes'][0]['host_id']}"
+    tables = json.loads(store.read(f"{folder}/node.json"))["content"]["tables"]
+    keys = [f"sstables/{table['sstables'][0]['sha256']}" for table in tables[:2]]
+    originals = [store.read(key) for key in keys]
+    assert all(b"HCRYPT" in content[:8] for content in originals)
+    store.replace(keys[0], originals[0][:-1] + bytes([originals[0][-1] ^ 1]))
+    store.replace(keys[1], None)
+    command = ["backup", "verify", "--from", store.location, "--name", "loaded"]
+    with store.fault("error&every=3&count=6"):
+        output = helenus(*command, code=1)
+    assert f"{keys[0]} is damaged" in output and f"{keys[1]} does not exist" in output, output
+    assert "has 2 missing or damaged" in output, output
+    for key, content in zip(keys, originals):
+        store.replace(key, content)
+    if store.endpoint:
+        assert "SignatureDoesNotMatch" in helenus(*command, code=1, AWS_SECRET_ACCESS_KEY="wrong")
+    step("verify names a damaged and a missing object")
+
+
+def check(nodes: Nodes, expected: list[list[str]], events: int) -> None:
+    with nodes.session() as session:
+        assert catalog(session) == expected, (catalog(session), expected)
+        session.default_consistency_level = ConsistencyLevel.ONE  # no read repair hides a missing row
+        items = {(key, key % GROUPS, f"name {key % 100}") for key in range(ROWS)}
+
+        def rows(query: str) -> set[tuple[Any, ...]]:
+            return set(map(tuple, session.execute(query)))
+
+        assert rows("SELECT id, g, name FROM shop.items") == items
+        assert rows("SELECT * FROM shop.photos") == {(key, photo(key)) for key in range(ROWS)}
+        assert rows("SELECT id FROM shop.items WHERE name = 'name 7'") == {(k,) for k in range(7, ROWS, 100)}
+        assert rows("SELECT id FROM shop.events") >= {(key,) for key in range(events)}
+        assert rows("SELECT shop.total(g) FROM shop.items") == {(sum(g for _, g, _ in items),)}
+        deadline = time.monotonic() + 120  # view updates for other nodes are asynchronous
+        while rows("SELECT id, g, name FROM shop.by_g") != items:
+            assert time.monotonic() < deadline, "the view lacks rows"
+            time.sleep(0.2)
+        session.default_consistency_level = ConsistencyLevel.ALL
+        session.execute("UPDATE shop.hits SET n = n + 10 WHERE id = 0")
+        assert rows("SELECT * FROM shop.hits") == {(key, 6 if key else 16) for key in range(COUNTERS)}
+    with nodes.session("Ann O'Neil", "secret") as session:
+        assert session.execute("SELECT * FROM shop.items WHERE id = 1").one()
+        try:
+            session.execute("SELECT * FROM shop.photos")
+        except Unauthorized:
+            return
+        raise AssertionError("a restored role has gained a permission")
+
+
+def main(kind: str, cleanup: ExitStack) -> None:
+    store = Store(kind, cleanup)
+    key = work / "master.key"
+    helenus("encryption", "keygen", key)
+    encrypted = [f"transparent_data_encryption_options.{each}" for each in ("enabled=true", f"key_file={key}")]
+    # The archive would upload the same objects, and hide the damage that this test does to them.
+    settings = [f"backup_location={store.location}", "archive_retention=0s", *encrypted]
+    with cluster(3, 1, *settings) as nodes, nodes.session() as session:
+        fill(nodes, session)
+        expected = catalog(session)
+        step("three nodes have their rows")
+        events = back_up_under_load(nodes, session, store)
+        summary = back_up_unchanged(nodes, store)
+    verify(store, summary)
+    for count, first in (2, 11), (5, 21):
+        with cluster(count, first) as nodes:
+            with store.fault("truncate&method=GET&every=3&count=10"):
+                output = nodes.backup("restore", "--from", store.location, "--name", "loaded",
+                                      "--key-file", key, "--work", work)
+            check(nodes, expected, events)
+            step(f"{output.strip().splitlines()[-1]} into {count} nodes")
+
+
+if __name__ == "__main__":
+    if len(sys.argv) < 2 or sys.argv[1] not in ("s3", "directory"):
+        sys.exit(__doc__)
+    with ExitStack() as stack:
+        main(sys.argv[1], stack)
+    shutil.rmtree(work)
