@@ -42,6 +42,7 @@ record BackupNode(Helenus node, Path directory) implements AutoCloseable {
                         .set("admin_port", "0")
                         .set("start_metrics", "false")
                         .set("auto_snapshot", "false")
+                        .set("archive_retention", "0s") // it would upload the same objects
                         .set("auto_repair_enabled", "false")
                         .set("user_defined_functions_enabled", "true")
                         .set("dynamic_data_masking_enabled", "true")
