@@ -200,9 +200,11 @@ final class RestoreCommand extends BackupAction {
                 WorkDirectory.open(work, opened.backup().header().id(), cluster.identity());
         RestoreJournal journal = new RestoreJournal(directory.journal());
         try {
-            new SchemaRestore(cluster, journal).run(plan, policy());
-            load(opened, journal, loadSettings(cluster, security, directory, opened.keys()));
-            new RoleRestore(cluster, admin(security), problems).run(opened.roles());
+            SchemaRestore schema = new SchemaRestore(cluster, journal);
+            schema.run(plan, policy());
+            load(opened, schema, loadSettings(cluster, security, directory, opened.keys()));
+            // The server warns of each grant that the creator of a table has already.
+            new RoleRestore(cluster.quiet(), admin(security), problems).run(opened.roles());
             requireNoProblems();
         } catch (IOException e) {
             if (!Files.exists(directory.journal())) {
@@ -253,9 +255,9 @@ final class RestoreCommand extends BackupAction {
     }
 
     private void load(
-            Opened opened, RestoreJournal journal, Function<TableSchema, LoadSettings> settings)
+            Opened opened, SchemaRestore schema, Function<TableSchema, LoadSettings> settings)
             throws IOException, InterruptedException {
-        TableLoad load = new TableLoad(opened.objects(), settings, journal, problems);
+        TableLoad load = new TableLoad(opened.objects(), settings, schema.journal(), problems);
         long total = opened.plan().bytes();
         try (ProgressReport _ =
                 new ProgressReport(
@@ -265,7 +267,9 @@ final class RestoreCommand extends BackupAction {
                                         .put("done_bytes", load.doneBytes())
                                         .put("total_bytes", total))) {
             for (RestorePlan.Table table : opened.plan().tables()) {
+                schema.suspendPurging(table);
                 load.run(table);
+                schema.resumePurging(table);
             }
         }
     }

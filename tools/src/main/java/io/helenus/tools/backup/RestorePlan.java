@@ -97,7 +97,8 @@ record RestorePlan(List<Keyspace> keyspaces) {
                             node.getValue().rangesOf(schema.keyspace()).ranges().stream()
                                     .map(range -> new TokenRanges.Arc(range.left(), range.right()))
                                     .toList());
-            for (StoredObject object : stored.get().sstables()) {
+            // The oldest first, so that a tombstone arrives after the rows that it deletes.
+            for (StoredObject object : stored.get().sstables().reversed()) {
                 distinct.putIfAbsent(
                         List.of(object, ranges), new Source(node.getKey(), object, ranges));
             }

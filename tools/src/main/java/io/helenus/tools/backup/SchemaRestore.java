@@ -6,6 +6,7 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.KeyspaceText;
 import io.helenus.engine.schema.describe.SnapshotText;
+import io.helenus.tools.migrate.Cql;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
     /// The step of a table that this restore has created, as opposed to one that it merges into.
     private static final String CREATED = "created";
+
+    /// Twenty years.
+    private static final int SUSPENDED_GRACE_SECONDS = 630_720_000;
 
     /// What happens to a table that exists.
     enum Existing {
@@ -50,6 +54,24 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
                     createTable(keyspace.schema(), table);
                 }
             }
+        }
+    }
+
+    /// Keeps compaction from purging an old tombstone before the rows that it deletes have arrived from another SSTable.
+    void suspendPurging(RestorePlan.Table table) throws IOException {
+        setGracePeriod(table, SUSPENDED_GRACE_SECONDS);
+    }
+
+    void resumePurging(RestorePlan.Table table) throws IOException {
+        setGracePeriod(table, table.schema().options().gcGraceSeconds());
+    }
+
+    private void setGracePeriod(RestorePlan.Table planned, int seconds) throws IOException {
+        TableSchema table = planned.schema();
+        if (planned.sources().size() > 1 && journal.has(table, CREATED)) {
+            execute(
+                    "ALTER TABLE %s WITH gc_grace_seconds = %d"
+                            .formatted(Cql.name(table.keyspace(), table.name()), seconds));
         }
     }
 

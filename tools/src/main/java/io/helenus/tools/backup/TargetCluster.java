@@ -8,6 +8,7 @@ import io.helenus.tools.bulk.CqlContact;
 import io.helenus.tools.client.DriverFailures;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.util.Collections;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param warnings receives those of the server
 record TargetCluster(CqlContact contact, PrintWriter warnings) {
+
+    /// The same session without warnings.
+    TargetCluster quiet() {
+        return new TargetCluster(contact, new PrintWriter(Writer.nullWriter()));
+    }
 
     /// @return the server's reason if it rejects the statement, otherwise null
     /// @throws IOException if the cluster is unavailable

@@ -14,7 +14,9 @@ import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -248,6 +250,66 @@ final class BackupToolTest {
                     return !names.isEmpty() && !names.containsAll(seen);
                 });
         var _ = node.run(0, "verify --name manual");
+    }
+
+    @Test
+    @Tag("ci")
+    void aColdTableIsBackedUpWithoutAnUploadAndOutlivesItsBackups() throws Exception {
+        BackupNode node =
+                source(
+                        KEYSPACE
+                                + """
+                                CREATE TABLE shop.old (id int PRIMARY KEY) WITH cold_storage = {'after': '1d'}
+                                    AND compaction = {'class': 'TimeWindowCompactionStrategy'};
+                                INSERT INTO shop.old (id) VALUES (1) USING TIMESTAMP 1000000;
+                                """);
+        node.node().storage().flushAll().get();
+        BackupNode.await(
+                "the SSTable is cold",
+                () ->
+                        node.node().storage().tables().stream()
+                                .flatMap(table -> table.sstables().stream())
+                                .anyMatch(sstable -> sstable.coldObject() != null));
+        assertThat(node.run(0, "create --name first")).contains("1 SSTable", "uploaded 0 bytes");
+        BackupNode target = start();
+        var _ = target.run(0, "restore --name first" + from());
+        assertThat(target.rows("SELECT * FROM shop.old")).hasSize(1);
+        assertThat(node.run(0, "delete --name first")).contains("freed 0 SSTables");
+        assertThat(node.rows("SELECT * FROM shop.old")).hasSize(1);
+    }
+
+    @Test
+    @Tag("ci")
+    void aRunningBackupShowsProgressAndKeepsItsObjectsUntilItIsCancelled() throws Exception {
+        BackupNode fast = source(ITEMS);
+        var _ = fast.run(0, "create --name done");
+        Path shared = BackupNode.sstables(location(), "done").getFirst();
+        fast.close();
+        nodes.clear();
+        // The same node again, with a table that takes it an hour to upload.
+        BackupNode node =
+                source(
+                        "CREATE TABLE shop.large (id int PRIMARY KEY, v blob)",
+                        "backup_throughput=1KiB/s");
+        byte[] noise = new byte[1 << 20];
+        new Random(1).nextBytes(noise);
+        for (int id = 0; id < 4; id++) {
+            var _ =
+                    node.node()
+                            .session()
+                            .execute("INSERT INTO shop.large (id, v) VALUES (?, ?)", id, noise);
+        }
+        FutureTask<String> create = new FutureTask<>(() -> node.run(1, "create --name slow"));
+        Thread.ofPlatform().daemon().start(create);
+        RemoteBackups backups = new RemoteBackups(node.admin());
+        BackupNode.await(
+                "the upload has begun",
+                () -> backups.progress("create", "slow").whole("done_bytes") > 0);
+        assertThat(node.run(0, "delete --name done")).contains("freed 0 SSTables");
+        assertThat(shared).exists();
+        var _ = node.run(0, "delete --name slow --force");
+        assertThat(create.get()).contains("'slow' was deleted while it was running");
+        assertThat(shared).doesNotExist();
     }
 
     @Test
