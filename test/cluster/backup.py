@@ -1,8 +1,9 @@
 #!/usr/bin/python3
-"""Backs up three secure, encrypted nodes under load, destroys them, and restores into two nodes and into five.
+"""Backs up three secure, encrypted nodes under load, destroys them, and restores into two and five nodes.
 
 With S3 (SeaweedFS, from test/s3/server.py), the backup also meets faults of the store. A second backup of the
-unchanged cluster must upload less than 1 % of its size. Needs python3-cassandra.
+unchanged cluster must upload less than 1 % of its size. The two nodes get a backup taken with a node down.
+Needs python3-cassandra.
 
     test/cluster/backup.py s3|directory [ADDRESS_PREFIX]      (default: 127.0.29.)
 """
@@ -208,7 +209,9 @@ def catalog(session: Any) -> list[list[str]]:
 
 def back_up_under_load(nodes: Nodes, session: Any, store: Store) -> int:
     """Returns how many events were acknowledged before the backup began."""
-    acknowledged, failures, stop = [], [], threading.Event()
+    acknowledged: list[bool] = []
+    failures: list[Exception] = []
+    stop = threading.Event()
 
     def load() -> None:
         try:
@@ -306,7 +309,8 @@ def main(kind: str, cleanup: ExitStack) -> None:
     store = Store(kind, cleanup)
     key = work / "master.key"
     helenus("encryption", "keygen", key)
-    encrypted = [f"transparent_data_encryption_options.{each}" for each in ("enabled=true", f"key_file={key}")]
+    section = "transparent_data_encryption_options"
+    encrypted = [f"{section}.enabled=true", f"{section}.key_file={key}"]
     # The archive would upload the same objects, and hide the damage that this test does to them.
     settings = [f"backup_location={store.location}", "archive_retention=0s", *encrypted]
     with cluster(3, 1, *settings) as nodes, nodes.session() as session:
@@ -315,14 +319,18 @@ def main(kind: str, cleanup: ExitStack) -> None:
         step("three nodes have their rows")
         events = back_up_under_load(nodes, session, store)
         summary = back_up_unchanged(nodes, store)
+        helenus("cluster", "kill", f"{PREFIX}3", "--data", nodes.data)
+        output = nodes.backup("create", "--name", "degraded")
+        assert f"Node {PREFIX}3:7000 was left out" in output and "at least 1 replica" in output, output
+        step("a backup with a node down is complete")
     verify(store, summary)
-    for count, first in (2, 11), (5, 21):
+    for count, first, name in (2, 11, "degraded"), (5, 21, "loaded"):
         with cluster(count, first) as nodes:
             with store.fault("truncate&method=GET&every=3&count=10"):
-                output = nodes.backup("restore", "--from", store.location, "--name", "loaded",
-                                      "--key-file", key, "--work", work)
+                nodes.backup("restore", "--from", store.location, "--name", name, "--key-file", key,
+                             "--work", work)
             check(nodes, expected, events)
-            step(f"{output.strip().splitlines()[-1]} into {count} nodes")
+            step(f"{count} nodes have everything of backup {name}")
 
 
 if __name__ == "__main__":

@@ -3,8 +3,13 @@ package io.helenus.engine.backup;
 import io.helenus.engine.admin.AdminException;
 import io.helenus.engine.admin.AdminRequest;
 import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.json.Json;
+import io.helenus.engine.objectstore.ObjectStoreException;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The admin routes behind `helenus backup`.
@@ -20,19 +25,45 @@ public final class BackupRoutes {
 
     public List<AdminRoute> routes() {
         return List.of(
-                new AdminRoute("GET", PATH, Set.of(), _ -> service().list()),
                 AdminRoute.get(PATH + "/status", _ -> service().status()),
-                AdminRoute.post(PATH, request -> service().create(name(request), false), "name"),
-                AdminRoute.post(
+                route("GET", PATH, _ -> service().list()),
+                route("POST", PATH, request -> service().create(name(request), false), "name"),
+                route(
+                        "POST",
                         PATH + "/verify",
                         request -> service().verify(name(request), request.flag("quick")),
                         "name",
                         "quick"),
-                new AdminRoute(
+                route(
                         "DELETE",
                         PATH,
-                        Set.of("name", "force"),
-                        request -> service().delete(name(request), request.flag("force"))));
+                        request -> service().delete(name(request), request.flag("force")),
+                        "name",
+                        "force"));
+    }
+
+    private static AdminRoute route(
+            String method,
+            String path,
+            Function<AdminRequest, CompletionStage<Json>> action,
+            String... parameters) {
+        return new AdminRoute(
+                method,
+                path,
+                Set.of(parameters),
+                request -> action.apply(request).exceptionallyCompose(BackupRoutes::explained));
+    }
+
+    /// The admin server logs other exceptions with a stack trace, as bugs.
+    private static CompletionStage<Json> explained(Throwable failure) {
+        return CompletableFuture.failedStage(
+                switch (failure) {
+                    case BackupException e -> AdminException.conflict(BackupException.describe(e));
+                    case ObjectStoreException e ->
+                            new AdminException(
+                                    AdminException.Reason.FAILED, BackupException.describe(e));
+                    default -> failure;
+                });
     }
 
     private BackupService service() {
