@@ -14,6 +14,9 @@ final class BlockOutput implements AutoCloseable {
     /// would keep the forces of the commit log waiting.
     private static final int FORCED_EACH_BYTES = 32 << 20;
 
+    /// Uncompressed bytes between two yields: up to a millisecond of a flush or compaction.
+    private static final int YIELD_BYTES = 128 << 10;
+
     private final BlockFile file;
     private final Compression compression;
     private final BlockCompressor compressor;
@@ -25,6 +28,7 @@ final class BlockOutput implements AutoCloseable {
     private long position;
     private int lastLength;
     private int unforcedBytes;
+    private int bytesSinceYield;
 
     BlockOutput(BlockFile file, Compression compression) {
         this(file, compression, 0);
@@ -92,7 +96,19 @@ final class BlockOutput implements AutoCloseable {
         writeBytes(payload, from, length);
         writeBytes(trailer.array(), trailer.length());
         lastLength = length + SSTableFormat.BLOCK_TRAILER_BYTES;
+        yieldIfDue(rawLength);
         return offset;
+    }
+
+    /// Linux may let a busy thread run until the next timer tick, typically 4 ms, while an event loop waits for the same
+    /// CPU. Each yield forfeits the rest of a time slice, so more frequent ones would starve flushes on a saturated node.
+    @SuppressWarnings("ThreadPriorityCheck") // affects latency only
+    private void yieldIfDue(int rawLength) {
+        bytesSinceYield += rawLength;
+        if (bytesSinceYield >= YIELD_BYTES) {
+            bytesSinceYield = 0;
+            Thread.yield();
+        }
     }
 
     /// Writes bytes that are no block: header and footer.
