@@ -220,6 +220,37 @@ class LauncherTest {
                 .noneMatch(option -> option.startsWith("-Xmx"));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "0       | ''                                | ''                  | true",
+                "0-1     | -Xmx4g                            | ''                  | true",
+                "3,17    | ''                                | #-XX:+UseZGC        | true",
+                "0-2     | ''                                | ''                  | false",
+                "0-1,8-9 | ''                                | ''                  | false",
+                "0-1     | -XX:-UseParallelGC -XX:+UseG1GC   | ''                  | false",
+                "0-1     | -XX:+UseParallelGC                | ''                  | false",
+                "0-1     | ''                                | -XX:MaxNewSize=256m | false"
+            })
+    void aNodeOnOneOrTwoProcessorsUsesTheSerialCollectorByDefault(
+            String processors, String options, String addedToFile, boolean serial)
+            throws Exception {
+        Path root = directory.resolve("root");
+        write(root.resolve("proc/self/status"), "Name:\tbash\nCpus_allowed_list:\t" + processors + "\n");
+        write(
+                home.resolve("conf/jvm.options"),
+                Files.readString(ROOT.resolve("conf/jvm.options")) + addedToFile);
+        Map<String, String> variables = new HashMap<>(withJdk());
+        variables.put("HELENUS_CGROUP_ROOT", root.toString());
+        variables.put("HELENUS_JVM_OPTS", options);
+
+        List<String> command = run(launcher("helenus"), variables, "server").out();
+
+        assertThat(command).contains("io.helenus.tools.Main");
+        assertThat(command.contains("-XX:+UseSerialGC")).isEqualTo(serial);
+    }
+
     private static void write(Path file, String text) throws IOException {
         Path _ = Files.createDirectories(file.getParent());
         Path _ = Files.writeString(file, text);
