@@ -237,7 +237,9 @@ class LauncherTest {
             String processors, String options, String addedToFile, boolean serial)
             throws Exception {
         Path root = directory.resolve("root");
-        write(root.resolve("proc/self/status"), "Name:\tbash\nCpus_allowed_list:\t" + processors + "\n");
+        write(
+                root.resolve("proc/self/status"),
+                "Name:\tbash\nCpus_allowed_list:\t" + processors + "\n");
         write(
                 home.resolve("conf/jvm.options"),
                 Files.readString(ROOT.resolve("conf/jvm.options")) + addedToFile);
