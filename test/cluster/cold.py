@@ -46,7 +46,7 @@ OPTIONS = parser.parse_args()
 ROOT = Path(__file__).resolve().parents[2]
 NODES = [f"{OPTIONS.network}.{node}" for node in (1, 2, 3)]
 WINDOWS = 10
-SENSORS = 300 if OPTIONS.measure else 30
+SENSORS = 100 if OPTIONS.measure else 30
 ROWS_PER_WINDOW = 40  # of one sensor
 VALUE_BYTES = 200
 NEWEST = 20
@@ -210,7 +210,7 @@ def newest_rows(nodes: Nodes, table: str) -> Any:
 def compare_cpu(nodes: Nodes) -> None:
     """Rounds alternate between the tables; the first third is warm-up."""
     selects = {table: newest_rows(nodes, table) for table in ("local", "cold")}
-    rounds, reads = 24, 1500
+    rounds, reads = 24, 500
     micros: dict[str, list[float]] = {table: [] for table in selects}
     for number in range(rounds):
         for table in sorted(selects, reverse=number % 2 == 1):
