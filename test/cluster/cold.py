@@ -1,12 +1,13 @@
 #!/usr/bin/python3
 """Checks cold storage on a secure cluster of three at RF 2, against SeaweedFS.
 
-Nine of a table's ten windows move to the store while a node is killed. The table must then use at most a fifth of its
-disk space, reads of the newest rows must not touch the store, and all rows must be readable with a node down. Reads of
-cold rows must fail with the cause while the store is down or hangs, and reads of hot rows must go on meanwhile.
+Nine of a table's ten windows move to the store while a node is killed. The table must then use at most a
+fifth of its disk space, reads of the newest rows must not touch the store, and all rows must be readable
+with a node down. Reads of cold rows must fail with the cause while the store is down or hangs, and reads
+of hot rows must go on meanwhile.
 
-With --measure, the table is larger and waits for automatic repair, and the CPU time of reading the newest rows is
-compared with that of a table with the same rows and no cold storage. Needs python3-cassandra."""
+With --measure, the table is larger and waits for automatic repair, and the CPU time of reading the newest
+rows is compared with that of a table with the same rows and no cold storage. Needs python3-cassandra."""
 
 import argparse
 import base64
@@ -55,7 +56,7 @@ HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
 
 def helenus(*arguments: object) -> str:
-    command = [ROOT / "tools/bin/helenus", *map(str, arguments)]
+    command = [str(each) for each in (ROOT / "tools/bin/helenus", *arguments)]
     done = subprocess.run(command, capture_output=True, text=True, timeout=300)
     assert done.returncode == 0, (arguments, done.stdout, done.stderr)
     return done.stdout
@@ -75,9 +76,9 @@ def value(sensor: int, at: int) -> bytes:
 class Store:
     def __init__(self, stack: ExitStack, directory: Path) -> None:
         command = [ROOT / "test/s3/server.py", directory]
-        self.server = stack.enter_context(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
-        assert self.server.stdout
-        self.endpoint = self.server.stdout.readline().decode().removeprefix("S3 is ready: ").strip()
+        server = stack.enter_context(subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE))
+        assert server.stdout
+        self.endpoint = server.stdout.readline().decode().removeprefix("S3 is ready: ").strip()
         assert self.endpoint.startswith("http://127."), "SeaweedFS did not start"
 
     def fault(self, kind: str, more: str = "") -> None:
@@ -96,7 +97,8 @@ class Nodes:
     def __init__(self, stack: ExitStack, directory: Path, store: Store) -> None:
         self.directory = directory
         stack.callback(self.command, "stop")
-        settings = [f"backup_location=s3://helenus/cold?endpoint={store.endpoint}", "cold_storage_cache_size=4MiB"]
+        settings = [f"backup_location=s3://helenus/cold?endpoint={store.endpoint}"]
+        settings += ["cold_storage_cache_size=4MiB"]
         settings += ["concurrent_reads=2", "read_request_timeout=10s", "write_request_timeout=30s"]
         settings += [] if OPTIONS.measure else ["block_cache_size=0"]
         topology = ["--nodes", "dc1:3", "--first-address", NODES[0]]
@@ -120,7 +122,8 @@ class Nodes:
     def admin(self, node: str, path: str, body: dict[str, object] | None = None) -> Any:
         data = None if body is None else json.dumps(body).encode()
         headers = {"Authorization": self.login, "Content-Type": "application/json"}
-        with HTTP.open(urllib.request.Request(f"http://{node}:7199/v1/{path}", data, headers), timeout=240) as response:
+        request = urllib.request.Request(f"http://{node}:7199/v1/{path}", data, headers)
+        with HTTP.open(request, timeout=240) as response:
             return json.load(response)
 
     def prepare(self, statement: str, level: int = ConsistencyLevel.ALL) -> Any:
@@ -161,7 +164,8 @@ def load(nodes: Nodes, tables: list[str]) -> None:
     now = time.time_ns() // 1000
     for table in tables:
         session.execute(f"CREATE TABLE ks.{table} (sensor int, at int, v blob, PRIMARY KEY (sensor, at))"
-                        " WITH CLUSTERING ORDER BY (at DESC) AND compaction = {'class': 'TimeWindowCompactionStrategy'}")
+                        " WITH CLUSTERING ORDER BY (at DESC)"
+                        " AND compaction = {'class': 'TimeWindowCompactionStrategy'}")
         insert = session.prepare(f"INSERT INTO ks.{table} (sensor, at, v) VALUES (?, ?, ?) USING TIMESTAMP ?")
         for window in range(WINDOWS):
             timestamp = now if window == WINDOWS - 1 else now - (20 - window) * DAY_MICROS
@@ -188,17 +192,18 @@ def move(nodes: Nodes, store: Store) -> None:
     store.fault("error", "&path=/sstables/&every=7")
     nodes.command("restart", NODES[2])
     for node in NODES:
-        wait_until(f"the move on {node}", lambda node=node: nodes.cold_sstables(node) == WINDOWS - 1)
+        wait_until(f"the move on {node}", lambda: nodes.cold_sstables(node) == WINDOWS - 1)
     store.fault("none")
     after = nodes.disk_bytes()
-    print(f"disk: {before:,} bytes before, {after:,} with 9 of 10 windows cold ({after / before:.1%})", flush=True)
+    print(f"disk: {before:,} bytes before, {after:,} with 9 of 10 windows cold ({after / before:.1%})")
     assert after <= before / 5
 
 
 def read_newest(nodes: Nodes, select: Any, reads: int) -> None:
     sensors = [(i % SENSORS,) for i in range(reads)]
     last = WINDOWS * ROWS_PER_WINDOW - 1
-    for (sensor,), (_, rows) in zip(sensors, execute_concurrent_with_args(nodes.session, select, sensors, concurrency=32)):
+    results = execute_concurrent_with_args(nodes.session, select, sensors, concurrency=32)
+    for (sensor,), (_, rows) in zip(sensors, results):
         found = rows.current_rows
         assert len(found) == NEWEST and tuple(found[0]) == (last, value(sensor, last)), sensor
 
@@ -208,9 +213,9 @@ def newest_rows(nodes: Nodes, table: str) -> Any:
 
 
 def compare_cpu(nodes: Nodes) -> None:
-    """Rounds alternate between the tables; the first third is warm-up."""
+    """Short rounds alternate between the tables, so both meet the same noise; a third is warm-up."""
     selects = {table: newest_rows(nodes, table) for table in ("local", "cold")}
-    rounds, reads = 24, 500
+    rounds, reads = 150, SENSORS
     micros: dict[str, list[float]] = {table: [] for table in selects}
     for number in range(rounds):
         for table in sorted(selects, reverse=number % 2 == 1):
@@ -219,8 +224,8 @@ def compare_cpu(nodes: Nodes) -> None:
             spent = sum(after - before.get(thread, 0) for thread, after in nodes.cpu_nanos().items())
             micros[table] += [spent / 1000 / reads] if number >= rounds // 3 else []
     ratio = statistics.median(cold / local for cold, local in zip(micros["cold"], micros["local"]))
-    print(f"newest {NEWEST} rows, CPU of all nodes: {statistics.median(micros['local']):.0f} µs without cold storage,"
-          f" {statistics.median(micros['cold']):.0f} µs with it; median ratio {ratio:.2f}", flush=True)
+    print(f"newest {NEWEST} rows, CPU of all nodes: {statistics.median(micros['local']):.0f} µs without cold"
+          f" storage, {statistics.median(micros['cold']):.0f} µs with it; median ratio {ratio:.2f}")
     assert ratio <= 1.1
 
 
@@ -249,7 +254,7 @@ def check_outage(nodes: Nodes, store: Store) -> None:
                 assert "is in cold storage" in str(failure) and cause in str(failure), failure
     store.fault("none")
     assert not any(nodes.admin(node, "sstables/verify", {"keyspace": "ks"})["damaged"] for node in NODES)
-    print("cold reads fail with the cause while the store is down, refuses or hangs; hot reads go on", flush=True)
+    print("cold reads fail with the cause while the store is down, refuses or hangs; hot reads go on")
 
 
 def check_backup(nodes: Nodes, store: Store) -> None:
@@ -282,7 +287,7 @@ def main() -> None:
         nodes.command("kill", NODES[2])
         wait_until("the node is seen as down", lambda: "\nDN " in helenus("node", "-h", NODES[0], "status"))
         read_all(nodes, ConsistencyLevel.ONE)
-        print("all rows are read with a node down, after a backup was deleted", flush=True)
+        print("all rows are read with a node down, after a backup was deleted")
 
 
 main()

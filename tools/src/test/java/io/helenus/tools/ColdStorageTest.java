@@ -7,6 +7,7 @@ import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -147,16 +148,16 @@ class ColdStorageTest {
                 .resolve(Objects.requireNonNull(sstable.coldObject()).sha256());
     }
 
-    private static List<Path> filesIn(Path root) throws IOException {
-        if (!Files.exists(root)) {
-            return List.of();
+    /// Unlike `Files.walk`, it does not fail if the node deletes a file meanwhile.
+    private static List<Path> filesIn(Path root) {
+        File[] entries = root.toFile().listFiles();
+        if (entries == null) {
+            return Files.isRegularFile(root) ? List.of(root) : List.of();
         }
-        try (Stream<Path> all = Files.walk(root)) {
-            return all.filter(Files::isRegularFile).toList();
-        }
+        return Stream.of(entries).flatMap(entry -> filesIn(entry.toPath()).stream()).toList();
     }
 
-    private int references() throws IOException {
+    private int references() {
         return filesIn(store.resolve("references/cold")).size();
     }
 
@@ -175,7 +176,7 @@ class ColdStorageTest {
     }
 
     /// Deleted SSTables are closed by a background thread.
-    private void awaitReferences(int expected) throws IOException {
+    private void awaitReferences(int expected) {
         while (references() != expected) {
             nodetool(0, "movecold");
         }

@@ -138,7 +138,7 @@
 /// | POST   | `/v1/cidr-groups/update`       | group, cidrs              | create or replace a group, on all nodes    |
 /// | POST   | `/v1/cidr-groups/drop`         | group                     | drop it                                    |
 ///
-/// [io.helenus.engine.backup] and [io.helenus.engine.admin.maintenance] list further routes.
+/// [io.helenus.engine.backup], [io.helenus.engine.cold] and [io.helenus.engine.admin.maintenance] list further routes.
 @NullMarked
 package io.helenus.engine.admin;
 

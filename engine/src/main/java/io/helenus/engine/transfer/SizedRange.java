@@ -37,8 +37,9 @@ public record SizedRange(TokenRange range, long bytes) {
                 new BlockExporter(file.reader(), file.table().settings().sstable())) {
             for (int i = 0; i < bytes.length; i++) {
                 TokenRange range = ranges.get(i);
-                // A block can span a range that its node has never replicated.
-                if (new SSTableSlice(file, RangeSet.of(range)).hasData()) {
+                // A block can span a range that its node has never replicated. For a cold
+                // SSTable, finding that out would take a GET for each range.
+                if (file.isCold() || new SSTableSlice(file, RangeSet.of(range)).hasData()) {
                     bytes[i] += index.estimate(RangeSet.startKey(range), RangeSet.endKey(range));
                 }
             }

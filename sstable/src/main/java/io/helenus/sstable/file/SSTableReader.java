@@ -103,7 +103,9 @@ public final class SSTableReader implements AutoCloseable {
             throw new IOException(path() + " is encrypted, but no encryption key is configured");
         }
         if (ByteWriter.getLong(header, 0) == SSTableFormat.STUB_MAGIC) {
-            throw new IOException(path() + " is in cold storage, but backup_location is not set");
+            throw new IOException(
+                    path()
+                            + " is the stub of a cold SSTable; only a node with its backup_location reads it");
         }
         if (ByteWriter.getLong(header, 0) != SSTableFormat.MAGIC) {
             throw new CorruptSSTableException(

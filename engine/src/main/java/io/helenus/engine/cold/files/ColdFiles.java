@@ -54,9 +54,10 @@ public final class ColdFiles extends ForwardingFiles {
         this.source = source;
     }
 
-    /// Also true of `1.sst.tmp`, and of `1.sst.2` in `lost+found`.
+    /// Also true of `1.sst.2` in `lost+found`. Not of `1.sst.tmp`, which may be a file that a client is loading.
     static boolean mayBeStub(Path path) {
-        return String.valueOf(path.getFileName()).contains(SSTABLE_SUFFIX);
+        String name = String.valueOf(path.getFileName());
+        return name.contains(SSTABLE_SUFFIX) && !name.endsWith(".tmp");
     }
 
     @Override
