@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
@@ -183,6 +184,11 @@ public final class SSTableCursor implements RowCursor {
             return data.previous() ? landReverse() : previousBlock();
         }
         return data.next() ? landForward() : nextBlock();
+    }
+
+    @Override
+    public void nextInto(CursorItem item) {
+        item.set(next(), this);
     }
 
     @Override

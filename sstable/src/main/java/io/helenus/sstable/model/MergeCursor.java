@@ -10,19 +10,12 @@ import org.jspecify.annotations.Nullable;
 /// comparison each, and none once the others have ended. Reusable: [#open] starts over, and nothing is allocated once
 /// the buffers have grown. Owned by one thread; owns its sources and closes them.
 public final class MergeCursor implements RowCursor {
-    /// A source and a copy of what comparisons need of its current item, which saves their interface calls.
-    private static final class Source {
+    /// A source and its current item.
+    private static final class Source extends CursorItem {
         @Nullable RowCursor cursor;
-        Kind kind = Kind.END;
-        byte[] keyArray = NOTHING;
-        int keyOffset;
-        int keyLength;
 
         /// The first eight bytes of the key, which decide most comparisons of a scan.
         long token;
-
-        /// Whether a deletion is in force here.
-        boolean isCovered;
 
         /// Whether the next source in the queue has the same key.
         boolean isTied;
@@ -54,12 +47,10 @@ public final class MergeCursor implements RowCursor {
     private boolean started;
 
     private Kind kind = Kind.END;
-    private byte[] keyArray = NOTHING;
-    private int keyOffset;
-    private int keyLength;
-    private byte[] valueArray = NOTHING;
-    private int valueOffset;
-    private int valueLength;
+
+    /// The item of the first emitted source, whose value is replaced if it is reconciled or shadowed in part.
+    private CursorItem current = new CursorItem();
+
     private long beforeTimestamp = NO_DELETION;
     private int beforeTime;
     private long afterTimestamp = NO_DELETION;
@@ -78,8 +69,6 @@ public final class MergeCursor implements RowCursor {
     private final RowView row = new RowView();
     private ByteWriter merged = new ByteWriter(256);
     private ByteWriter scratch = new ByteWriter(256);
-
-    private static final byte[] NOTHING = new byte[0];
 
     /// Takes over `count` sources, which have not been stepped yet.
     public MergeCursor open(RowCursor[] from, int count, boolean reversed) {
@@ -204,23 +193,18 @@ public final class MergeCursor implements RowCursor {
         if (--stepsLeft < 0) {
             throw BlockNotCachedException.INSTANCE;
         }
-        RowCursor cursor = source.cursor();
-        source.kind = cursor.next();
-        boolean isCovered = cursor.beforeTimestamp() != NO_DELETION;
-        if (isCovered != source.isCovered) {
-            source.isCovered = isCovered;
-            coveredCount += isCovered ? 1 : -1;
+        boolean wasCovered = source.isCovered;
+        source.cursor().nextInto(source);
+        if (source.isCovered != wasCovered) {
+            coveredCount += wasCovered ? -1 : 1;
         }
         if (source.kind == Kind.END) {
             return false;
         }
-        byte[] key = cursor.keyArray();
-        int offset = cursor.keyOffset();
-        int length = cursor.keyLength();
-        source.keyArray = key;
-        source.keyOffset = offset;
-        source.keyLength = length;
-        source.token = length >= Long.BYTES ? ByteWriter.getLong(key, offset) : 0;
+        source.token =
+                source.keyLength >= Long.BYTES
+                        ? ByteWriter.getLong(source.keyArray, source.keyOffset)
+                        : 0;
         return true;
     }
 
@@ -269,12 +253,9 @@ public final class MergeCursor implements RowCursor {
     }
 
     private boolean emit() {
-        Source first = queue[head];
-        keyArray = first.keyArray;
-        keyOffset = first.keyOffset;
-        keyLength = first.keyLength;
-        kind = first.kind;
-        return kind == Kind.BOUNDARY ? emitBoundary() : emitEntry(first.cursor());
+        current = queue[head];
+        kind = current.kind;
+        return kind == Kind.BOUNDARY ? emitBoundary() : emitEntry();
     }
 
     private boolean emitBoundary() {
@@ -284,22 +265,16 @@ public final class MergeCursor implements RowCursor {
         deletionInForce(true);
         beforeTimestamp = timestamp;
         beforeTime = time;
-        valueArray = NOTHING;
-        valueOffset = 0;
-        valueLength = 0;
         return beforeTimestamp != afterTimestamp || beforeTime != afterTime;
     }
 
-    private boolean emitEntry(RowCursor first) {
-        valueArray = first.valueArray();
-        valueOffset = first.valueOffset();
-        valueLength = first.valueLength();
+    private boolean emitEntry() {
         for (int i = 1; i < emittedCount; i++) {
-            reconcile(queue[head + i].cursor());
+            reconcile(queue[head + i]);
         }
         if (coveredCount == 0
                 && kind == Kind.ROW
-                && (valueArray[valueOffset] & Cells.ROW_DELETION) == 0) {
+                && (current.valueArray[current.valueOffset] & Cells.ROW_DELETION) == 0) {
             beforeTimestamp = NO_DELETION;
             afterTimestamp = NO_DELETION;
             rowDeletedTo = NO_DELETION;
@@ -324,7 +299,11 @@ public final class MergeCursor implements RowCursor {
         if (deletedTo != NO_DELETION) {
             scratch.clear();
             switch (reconciler.dropShadowed(
-                    valueArray, valueOffset, valueLength, deletedTo, scratch)) {
+                    current.valueArray,
+                    current.valueOffset,
+                    current.valueLength,
+                    deletedTo,
+                    scratch)) {
                 case ALL -> {}
                 case SOME -> takeScratch();
                 case NONE -> {
@@ -338,19 +317,29 @@ public final class MergeCursor implements RowCursor {
         return true;
     }
 
-    private void reconcile(RowCursor other) {
-        byte[] array = other.valueArray();
-        int offset = other.valueOffset();
-        int length = other.valueLength();
+    private void reconcile(CursorItem other) {
+        byte[] array = other.valueArray;
+        int offset = other.valueOffset;
+        int length = other.valueLength;
         int order =
-                reconciler.superseding(array, offset, length, valueArray, valueOffset, valueLength);
+                reconciler.superseding(
+                        array,
+                        offset,
+                        length,
+                        current.valueArray,
+                        current.valueOffset,
+                        current.valueLength);
         if (order > 0) {
-            valueArray = array;
-            valueOffset = offset;
-            valueLength = length;
+            current.setValue(array, offset, length);
         } else if (order == 0) {
             reconciler.merge(
-                    valueArray, valueOffset, valueLength, array, offset, length, scratch.clear());
+                    current.valueArray,
+                    current.valueOffset,
+                    current.valueLength,
+                    array,
+                    offset,
+                    length,
+                    scratch.clear());
             takeScratch();
         }
     }
@@ -359,9 +348,7 @@ public final class MergeCursor implements RowCursor {
         ByteWriter written = scratch;
         scratch = merged;
         merged = written;
-        valueArray = written.array();
-        valueOffset = 0;
-        valueLength = written.length();
+        current.setValue(written.array(), 0, written.length());
     }
 
     /// Sets the "after" fields to the newest deletion over all sources at the emitted key. A source
@@ -400,16 +387,22 @@ public final class MergeCursor implements RowCursor {
         switch (kind) {
             case ROW -> {
                 rowDeletedTo = NO_DELETION;
-                if ((valueArray[valueOffset] & Cells.ROW_DELETION) != 0) {
-                    row.wrap(valueArray, valueOffset, valueLength);
+                if ((current.valueArray[current.valueOffset] & Cells.ROW_DELETION) != 0) {
+                    row.wrap(current.valueArray, current.valueOffset, current.valueLength);
                     rowDeletedTo = row.deletionTimestamp();
-                    deletedRow.clear().writeBytes(keyArray, keyOffset, keyLength);
+                    deletedRow
+                            .clear()
+                            .writeBytes(current.keyArray, current.keyOffset, current.keyLength);
                 }
             }
             case COLUMN_DELETION -> {
                 columnDeletedTo =
-                        ByteWriter.getLong(valueArray, valueOffset + 2); // flags, suffix length
-                deletedColumn.clear().writeBytes(keyArray, keyOffset, keyLength);
+                        ByteWriter.getLong(
+                                current.valueArray,
+                                current.valueOffset + 2); // flags, suffix length
+                deletedColumn
+                        .clear()
+                        .writeBytes(current.keyArray, current.keyOffset, current.keyLength);
             }
             case ELEMENT, BOUNDARY, END -> {}
         }
@@ -428,7 +421,12 @@ public final class MergeCursor implements RowCursor {
 
     private boolean isUnder(ByteWriter prefix) {
         return RowKeys.startsWith(
-                keyArray, keyOffset, keyLength, prefix.array(), 0, prefix.length());
+                current.keyArray,
+                current.keyOffset,
+                current.keyLength,
+                prefix.array(),
+                0,
+                prefix.length());
     }
 
     @Override
@@ -463,32 +461,32 @@ public final class MergeCursor implements RowCursor {
 
     @Override
     public byte[] keyArray() {
-        return keyArray;
+        return current.keyArray;
     }
 
     @Override
     public int keyOffset() {
-        return keyOffset;
+        return current.keyOffset;
     }
 
     @Override
     public int keyLength() {
-        return keyLength;
+        return current.keyLength;
     }
 
     @Override
     public byte[] valueArray() {
-        return valueArray;
+        return current.valueArray;
     }
 
     @Override
     public int valueOffset() {
-        return valueOffset;
+        return current.valueOffset;
     }
 
     @Override
     public int valueLength() {
-        return valueLength;
+        return current.valueLength;
     }
 
     @Override
@@ -516,7 +514,7 @@ public final class MergeCursor implements RowCursor {
         for (int i = 0; i < sourceCount; i++) {
             sources[i].cursor().close();
             sources[i].cursor = null;
-            sources[i].keyArray = NOTHING;
+            sources[i].clear();
         }
         sourceCount = 0;
         head = 0;

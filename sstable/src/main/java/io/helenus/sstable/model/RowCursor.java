@@ -48,6 +48,12 @@ public interface RowCursor extends AutoCloseable {
         return true;
     }
 
+    /// As [#next], and copies the item. A merge has sources of several classes, so each accessor would be a
+    /// megamorphic call. A frequent source overrides this with the same code, which the compiler then specializes.
+    default void nextInto(CursorItem item) {
+        item.set(next(), this);
+    }
+
     /// What [#next] returned last.
     Kind kind();
 

@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -557,6 +558,11 @@ public final class MemtableCursor implements RowCursor {
             return;
         }
         takeBoundReverse();
+    }
+
+    @Override
+    public void nextInto(CursorItem item) {
+        item.set(next(), this);
     }
 
     @Override

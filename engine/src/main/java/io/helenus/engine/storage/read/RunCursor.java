@@ -4,6 +4,7 @@ import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
+import io.helenus.sstable.model.CursorItem;
 import io.helenus.sstable.model.RowCursor;
 import org.jspecify.annotations.Nullable;
 
@@ -148,6 +149,11 @@ public final class RunCursor implements RowCursor {
             }
         }
         return cursor.next();
+    }
+
+    @Override
+    public void nextInto(CursorItem item) {
+        item.set(next(), cursor);
     }
 
     @Override

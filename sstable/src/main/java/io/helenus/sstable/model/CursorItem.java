@@ -1,0 +1,53 @@
+package io.helenus.sstable.model;
+
+/// The current item of a [RowCursor] in plain fields, filled by [RowCursor#nextInto]. It refers to the cursor's arrays,
+/// and so is valid until the cursor moves. One thread.
+public class CursorItem {
+    private static final byte[] NOTHING = {};
+
+    RowCursor.Kind kind = RowCursor.Kind.END;
+
+    /// Whether a deletion is in force just before the item.
+    boolean isCovered;
+
+    byte[] keyArray = NOTHING;
+    int keyOffset;
+    int keyLength;
+    byte[] valueArray = NOTHING;
+    int valueOffset;
+    int valueLength;
+
+    CursorItem() {}
+
+    /// Takes the item that a cursor has moved to.
+    ///
+    /// @param moved what [RowCursor#next] returned
+    public final void set(RowCursor.Kind moved, RowCursor cursor) {
+        kind = moved;
+        isCovered = cursor.beforeTimestamp() != RowCursor.NO_DELETION;
+        if (moved == RowCursor.Kind.END) {
+            return;
+        }
+        keyArray = cursor.keyArray();
+        keyOffset = cursor.keyOffset();
+        keyLength = cursor.keyLength();
+        if (moved == RowCursor.Kind.BOUNDARY) {
+            setValue(NOTHING, 0, 0);
+        } else {
+            setValue(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
+        }
+    }
+
+    final void setValue(byte[] array, int offset, int length) {
+        valueArray = array;
+        valueOffset = offset;
+        valueLength = length;
+    }
+
+    /// Releases the cursor's arrays.
+    final void clear() {
+        isCovered = false;
+        keyArray = NOTHING;
+        valueArray = NOTHING;
+    }
+}
