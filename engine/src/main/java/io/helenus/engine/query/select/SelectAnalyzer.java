@@ -111,30 +111,16 @@ public final class SelectAnalyzer {
         if (nearest == null && !orderings.isEmpty() && !where.partitions().isAtMostOneKey()) {
             sortedColumns = column(orderings.getLast().column()).position() + 1;
         }
-        boolean simpleRow =
-                where.partitions().isOneKey()
-                        && where.clustering().isOneRow()
-                        && !where.needsFiltering()
-                        && where.indexes() == null
-                        && nearest == null
-                        && grouping == null
-                        && !select.distinct()
-                        && !fetched.mayHaveElements()
-                        && !table.hasStatic()
-                        && !table.isVirtual();
-        boolean returnsRowsAsStored =
-                where.filters().isEmpty()
-                        && nearest == null
-                        && grouping == null
-                        && sortedColumns == 0
-                        && !select.distinct();
+        boolean returnsRowsAsStored = nearest == null && grouping == null && !select.distinct();
+        boolean isProjected =
+                returnsRowsAsStored && where.filters().isEmpty() && sortedColumns == 0;
         return new SelectPlan(
                 table,
                 where,
                 fetched,
                 new SelectPlan.WantedColumns(fetched.storedIds()),
                 selectors,
-                returnsRowsAsStored ? Projection.of(selectors, fetched) : null,
+                isProjected ? Projection.of(selectors, fetched) : null,
                 selectorBinder.ofRequest(),
                 new ResultMetadata(specs),
                 filterColumns,
@@ -147,8 +133,19 @@ public final class SelectAnalyzer {
                 nearest,
                 grouping,
                 aggregateFunctions,
-                simpleRow,
+                returnsRowsAsStored && readsOneEntry(where),
                 fingerprint(text));
+    }
+
+    /// Whether the statement names one row, and all of that row is one stored entry.
+    private boolean readsOneEntry(WhereClause where) {
+        return where.partitions().isOneKey()
+                && where.clustering().isOneRow()
+                && !where.needsFiltering()
+                && where.indexes() == null
+                && !fetched.mayHaveElements()
+                && !table.hasStatic()
+                && !table.isVirtual();
     }
 
     private long fingerprint(String text) {
