@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The components of a node that restores use.
 ///
-/// @param archive null without `backup_location`
+/// @param archive null if it is off
 /// @param scratch a directory for downloads; its content is deleted
 /// @param threads starts a thread for each task
 public record RestoreEnvironment(
@@ -34,7 +34,7 @@ public record RestoreEnvironment(
     Archive requireArchive() {
         if (archive == null) {
             throw CqlException.invalid(
-                    "RESTORE TABLE needs the setting backup_location, which this node does not have");
+                    "RESTORE TABLE needs the archive, which is off on this node: set backup_location, and archive_retention above 0s");
         }
         return archive;
     }

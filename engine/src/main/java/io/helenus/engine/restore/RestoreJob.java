@@ -283,6 +283,7 @@ final class RestoreJob {
         while (true) {
             try {
                 commit(result);
+                LOG.info("The restore of table {} has ended as {}", table, result.status());
                 return;
             } catch (IOException | CqlException e) {
                 pauseAfter(e, RETRY_PAUSE_MAX.toNanos());

@@ -131,9 +131,13 @@ record RestoreStart(
                 || !source.cluster().equals(environment.metadata().state().clusterId())) {
             return Resource.ALL_KEYSPACES;
         }
-        return source.droppedAt() == null
-                ? Resource.table(source.keyspace(), source.name())
-                : Resource.allTables(source.keyspace());
+        if (source.droppedAt() != null) {
+            return Resource.allTables(source.keyspace());
+        }
+        // A drop during a gap in the archive may have been that of the keyspace.
+        return environment.schemas().current().table(source.id()) == null
+                ? Resource.ALL_KEYSPACES
+                : Resource.table(source.keyspace(), source.name());
     }
 
     private Applied create(RestorePoint point, Instant moment, Instant now) throws IOException {

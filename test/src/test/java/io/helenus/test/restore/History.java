@@ -1,8 +1,10 @@
 package io.helenus.test.restore;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.engine.json.Json;
 import io.helenus.test.bulk.Tool;
+import io.helenus.test.node.Waiting;
 import io.helenus.test.restore.TableModel.PrimaryKey;
 import io.helenus.test.restore.TableModel.Snapshot;
 import java.io.IOException;
@@ -15,6 +17,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// Applies one random change per second of the clock to the tables `ks.t` and `ks.counts` and to their models, and
 /// records the models after each.
@@ -82,7 +85,22 @@ final class History {
         }
         cluster.start(node);
         cluster.awaitGossip();
+        for (int coordinator : cluster.liveNodes()) {
+            Waiting.until("connected to all replicas", () -> readAll(coordinator));
+        }
         record("the restart of node " + node);
+    }
+
+    /// Gossip may never have noticed the kill, and so says nothing about the connections.
+    private @Nullable String readAll(int coordinator) {
+        try {
+            var _ =
+                    cluster.execute(
+                            coordinator, ConsistencyLevel.ALL, "SELECT count(*) FROM ks.counts");
+            return null;
+        } catch (DriverException e) {
+            return e.toString();
+        }
     }
 
     void dropAndCreate() throws IOException {

@@ -37,7 +37,7 @@ public final class NodeRestore implements AutoCloseable {
         return new RestoreRows(() -> service).tables();
     }
 
-    /// @param archive null without `backup_location`
+    /// @param archive null if it is off
     public TableRestorer open(
             @Nullable NodeArchive archive,
             ClusterMetadata metadata,

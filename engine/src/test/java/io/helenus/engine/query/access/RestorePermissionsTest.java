@@ -95,6 +95,28 @@ final class RestorePermissionsTest {
     }
 
     @Test
+    void aUserDefinedMaskIsRestoredWithTheFunctionOfTheNewKeyspace() throws IOException {
+        String function =
+                "CREATE FUNCTION %s.hide(v text) CALLED ON NULL INPUT RETURNS text LANGUAGE java AS 'return \"?\";'";
+        administer(
+                node,
+                function.formatted("ks"),
+                "ALTER TABLE ks.t ALTER v MASKED WITH ks.hide()",
+                "GRANT SELECT, UNMASK ON ks.t TO app");
+        moment = clock.tick();
+        assertThat(restore("own.copy", "ks.t"))
+                .singleElement()
+                .asString()
+                .contains("create that function in keyspace own first");
+
+        administer(node, function.formatted("own"));
+        assertThat(restore("own.copy", "ks.t")).noneMatch(line -> line.startsWith("!"));
+        assertThat(node.session().execute("DESCRIBE TABLE own.copy").one().get("create_statement"))
+                .asString()
+                .contains("v text MASKED WITH own.hide()");
+    }
+
+    @Test
     void permissionsOnANewTableDoNotCoverTheDroppedOneOfItsName() throws IOException {
         administer(node, "DROP TABLE ks.t", TABLE, "GRANT ALL ON ks.t TO app");
         assertNeeds("SELECT", "<all tables in ks>", "KEYSPACE ks");

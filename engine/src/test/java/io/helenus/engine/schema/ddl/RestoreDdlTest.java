@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaCodec;
@@ -14,6 +15,7 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.WholeSchemaCodec;
+import io.helenus.engine.schemaservice.TableCompactions;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -116,6 +118,20 @@ class RestoreDdlTest {
                 .isInstanceOf(CqlException.class)
                 .hasMessageContainingAll("other.point", "[text, int]", "[int, int]");
         assertThat(planned).isEmpty();
+    }
+
+    @Test
+    void compactionPurgesNoTombstoneUntilTheRestoreHasCompleted() {
+        TableSchema running = requireNonNull(restoreInto("other").table("other", "copy"));
+        TableSchema completed =
+                running.toBuilder()
+                        .restore(STATE.with(TableRestore.Status.COMPLETED, STATE.checkpoint(), ""))
+                        .build();
+
+        assertThat(List.of(running, completed))
+                .extracting(table ->
+                        TableCompactions.of(table, HiddenCells.NOTHING, false).gcGraceSeconds())
+                .containsExactly(Integer.MAX_VALUE, 864_000);
     }
 
     @Test
