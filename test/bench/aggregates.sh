@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What aggregates over a whole table cost the server, in CPU time of its process for each row: count, sum, avg, min,
-# max, and groups of a thousand rows. Starts a Helenus; with --peer DIR then an Apache Cassandra 5.0, by the kit in DIR
-# (see the head of compare.sh).
+# max, and groups of a thousand rows. Starts a Helenus; with --peer DIR then an Apache Cassandra 5.0, by the scripts in DIR
+# (see peer/README.md).
 #
 #   test/bench/aggregates.sh [--rows N] [--heap SIZE] [--peer DIR]
 #

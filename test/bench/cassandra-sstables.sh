@@ -2,9 +2,9 @@
 # Loads ten million rows of Cassandra's SSTables (a bigint, an int and a blob of 100 bytes) into three nodes, and compares
 # the CPU time of the tool and the nodes with what a warmed-up Cassandra spends on a full scan of the same files.
 #
-#   test/bench/cassandra-sstables.sh --peer DIR [--rows N] [--replicas '3 2 1'] [--work DIR] [--network 127.0.25]
+#   test/bench/cassandra-sstables.sh --peer DIR [--rows N] [--replicas 3,2,1] [--work DIR] [--network 127.0.25]
 #
-# DIR is the kit that starts a Cassandra, as for test/peer.sh, with bulk.sh and nodetool.sh. The rows are loaded once for
+# DIR has the scripts that start Cassandra (see peer/README.md). The rows are loaded once for
 # each replication factor, then scanned and compared by checksum. The first load warms up the nodes, as a partial scan does
 # for Cassandra. Needs 8 GB of disk and some minutes.
 #
@@ -14,7 +14,7 @@ set -euo pipefail
 start=$PWD
 cd "${BASH_SOURCE[0]%/*}/../.."
 
-peer=${HELENUS_PEER:-} rows=10000000 replicas='3 2 1' work=${TMPDIR:-/tmp} network=127.0.25
+peer=${HELENUS_PEER:-} rows=10000000 replicas=3,2,1 work=${TMPDIR:-/tmp} network=127.0.25
 . test/bench/options.sh
 take_options 'rows replicas network' 'peer work' "$@"
 [ -e "$peer/bulk.sh" ] || { echo "--peer DIR names the kit that starts a Cassandra" >&2; exit 2; }
@@ -63,7 +63,7 @@ echo "{\"phase\":\"cassandra scan\",\"rows\":$scanned,\"cpu_s\":$scan_cpu}"
 
 nodes=$(tools/bin/helenus cluster start --nodes datacenter1:3 --first-address "$network.1" --data "$work/cluster" \
   --set auto_snapshot=false | sed -n 's/.* is up, pid //p')
-for factor in $replicas; do
+for factor in ${replicas//,/ }; do
   create "$network.1" "$factor"
   before=$(node_ticks)
   python3 test/bench/measured.py "$rows" tools/bin/helenus bulk load --source "$files/bench/kv" --host "$network.1" \

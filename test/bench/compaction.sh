@@ -6,8 +6,8 @@
 #
 # Helenus does it without a node around it, reads its result and compares it with what was written.
 #
-# --peer DIR does the same beside it with an Apache Cassandra 5.0 and prints a table. DIR is the kit that
-# starts one: env.sh, cassandra-start.sh, cassandra-stop.sh, nodetool.sh, cqlprobe.py. The same rows are
+# --peer DIR does the same beside it with an Apache Cassandra 5.0 and prints a table. DIR has the scripts
+# that start one (see peer/README.md). The same rows are
 # written as its SSTables (test/bench/peer) and imported; LZ4 in blocks of 16 KiB and no throttle on
 # both. Its CPU time is what /proc says of the node around `nodetool compact`, the number of rows left
 # what its file says. Of several rounds the table shows the cheapest. PEER_HEAP is its heap (1G).
@@ -42,7 +42,7 @@ export PEER_YAML_EXTRA='storage_compatibility_mode: NONE' # else it does not see
 : "${cass_lib:?}" "${cass_home:?}"
 peer_java_options() { grep -E '^--add' "$peer/cassandra/jvm17.options"; }
 
-cql() { python3 "$peer/cqlprobe.py" "$PEER_ADDR" "$PEER_CQL_PORT" --query "$1"; }
+cql() { tools/bin/cqlsh "$PEER_ADDR" "$PEER_CQL_PORT" --request-timeout 120 -e "$1"; }
 
 peer_write() { # shape
   local file options

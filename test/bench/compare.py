@@ -1,20 +1,17 @@
 #!/usr/bin/env python3
-"""What compare.sh asks of numbers. Results are a file of JSON objects, one a line.
+"""Evaluates the result files of "helenus bench" for the scripts beside it.
 
-    compare.py watch DATA OUT         note when flushes of bench.kv end, until a signal ends this
-    compare.py settle DATA            wait until files of tables do not change any more
-    compare.py seconds RESULTS SERVER WORKLOAD OPERATIONS MARGIN
-                                      how long to run so that so many operations complete
-    compare.py judge RESULTS FACT=VALUE...
-                                      append what comes on standard input, with the facts and whatever is
-                                      wrong with it; ends with 1 if something is, with 3 if it is
-                                      only that too few operations completed
-    compare.py report RESULTS         the tables; ends with 1 if something was wrong
+    compare.py report DIR               print tables of all DIR/*.jsonl; fails if a value was wrong,
+                                        or a run of Helenus had errors
+    compare.py ratios DIR MINIMUM       fail unless Cassandra took MINIMUM times Helenus's CPU time
+    compare.py last FILE MEMBER...      print a nested member of the last result
+    compare.py watch DATA OUT           record when flushes of bench.kv end, until it is terminated
+    compare.py flushes OUT FILE MINIMUM fail unless so many ended during the last result
+    compare.py settle DATA              wait until the SSTables no longer change
 """
 
 import glob
 import json
-import math
 import os
 import statistics
 import struct
@@ -23,19 +20,24 @@ import time
 from collections.abc import Callable
 from typing import Any, Optional
 
-Result = dict[str, Any]  # as the load generator prints it, with what judge adds
+Result = dict[str, Any]  # tools/BENCH.md lists the members
+Row = dict[str, list[Result]]  # the runs of one operation, by label
 
-WORKLOADS = {
+OPERATIONS = {
+    "load": "load",
     "write": "prepared write",
-    "read-uniform": "prepared point read",
+    "read": "prepared point read",
+    "mixed": "half writes, half point reads",
     "scan": "full scan, per row",
     "timeseries": "write to a wide partition",
-    "lwt": "conditional write",
-    "counter": "addition to a counter",
     "latest20": "newest 20 rows of a partition",
+    "counter": "counter increment",
+    "lwt": "lightweight transaction",
 }
+PERCENTILES = ("p50", "p99", "p99.9", "p99.99", "max")
+UNCACHED = "-uncached"
+WARM_JIT_SHARE = 0.1
 HEADER_BYTES = 28
-TOO_FEW = "too few operations"
 
 
 def varint(data: bytes, at: int) -> tuple[int, int]:
@@ -104,7 +106,7 @@ def manifest(directory: str) -> Optional[str]:
 def watch(directory: str, out: str) -> None:
     seen: set[int] = set()
     with open(out, "w", encoding="ascii", buffering=1) as file:
-        while True:
+        while os.path.isdir(directory):
             path = manifest(directory)
             for position in replay_positions(path) if path else ():
                 if position not in seen:
@@ -129,138 +131,146 @@ def settle(directory: str, seconds: int = 5, deadline: int = 600) -> None:
             before, since = now, time.time()
 
 
-def results(path: str) -> list[Result]:
-    if not os.path.exists(path):
-        return []
+def read(path: str) -> list[Result]:
     with open(path, encoding="utf-8") as file:
-        return [json.loads(line) for line in file if line.startswith("{")]
+        return [json.loads(line) for line in file]
 
 
-def seconds(path: str, server: str, workload: str, operations: str, margin: str) -> None:
-    """From the rate of the last such run, or else from the rate of loading."""
-    rate = None
-    for result in results(path):
-        if result.get("label") == server and "ops_per_s" in result:
-            name = result["workload"].split("-")[0]
-            if name == workload or (name == "load" and rate is None):
-                rate = result["ops_per_s"]
-    print(math.ceil(int(operations) / max(1, rate or 20_000) * float(margin)))
+def read_all(directory: str) -> list[Result]:
+    """Helenus first, then in the order of their start."""
+    runs = [run for path in glob.glob(os.path.join(glob.escape(directory), "*.jsonl")) for run in read(path)]
+    if not runs:
+        raise SystemExit(f"There are no results in {directory}")
+    return sorted(runs, key=lambda run: (is_peer(run["label"]), run["start_ms"]))
 
 
-def problems_of(result: Result, facts: dict[str, str]) -> list[str]:
-    problems = []
-    if "check" in result:
-        for what in ("wrong", "missing", "strange"):
-            if result[what] != 0:
-                problems.append(f"{result[what]} {what} rows")
-        return problems
-    if "workload" not in result:
-        return ["it ended without a result"]
-    if result["errors"] != 0:
-        problems.append(f"{result['errors']} errors: {result.get('first_error')}")
-    if result["workload"] == "load":
-        return problems
-    if result["ops"] < int(facts["operations"]):
-        problems.append(TOO_FEW)
-    if result["workload"].startswith("read-") and result["rows"] != result["ops"]:
-        problems.append(f"{result['ops'] - result['rows']} reads found nothing")
-    if "flushes" in result and result["flushes"] < int(facts["flushes_min"]):
-        problems.append(f"{result['flushes']} flushes only")
-    return problems
+def last(path: str, *members: str) -> None:
+    value = read(path)[-1]
+    for member in members:
+        value = value[member]
+    print(value)
 
 
-def judge(path: str, *texts: str) -> None:
-    facts = dict(text.split("=", 1) for text in texts)
-    result: Result = {}
-    end = time.time()
-    for line in sys.stdin:
-        if line.startswith("{"):
-            end = time.time()  # the generator prints when its window is over
-            result = json.loads(line)
-        else:
-            sys.stderr.write(line)
-    flushes = facts.pop("flushes", None)
-    if flushes:
-        begin = end - result.get("seconds", 0)
-        with open(flushes, encoding="ascii") as file:
-            result["flushes"] = sum(begin + 0.5 <= float(line) <= end for line in file)
-    problems = problems_of(result, facts)
-    result.update(label=facts["server"], round=facts["round"], setup=facts["setup"])
-    if "stage" in facts:
-        result["stage"] = facts["stage"]
-    if problems:
-        result["problems"] = problems
-    line = json.dumps(result, separators=(",", ":"))
-    print(line, flush=True)
-    with open(path, "a", encoding="utf-8") as file:
-        file.write(line + "\n")
-    sys.exit(0 if not problems else 3 if problems == [TOO_FEW] else 1)
+def flushes(times: str, path: str, minimum: str) -> None:
+    run = read(path)[-1]
+    begin = run["start_ms"] / 1000
+    with open(times, encoding="ascii") as file:
+        count = sum(begin + 0.5 <= float(line) <= begin + run["seconds"] for line in file)
+    print(f"  flushes during the measurement: {count}")
+    if count < int(minimum):
+        raise SystemExit(f"Too few flushes: {count}, at least {minimum} are required")
 
 
-def median(runs: list[Result], field: str) -> Optional[float]:
-    values = [run[field] for run in runs if field in run]
-    return statistics.median(values) if values else None
+def is_peer(label: str) -> bool:
+    return label.startswith("cassandra-")
 
 
-def span(runs: list[Result], field: str) -> str:
-    values = sorted(run[field] for run in runs)
-    return f"{statistics.median(values):.2f} ({values[0]:.2f}–{values[-1]:.2f})"
+def title(label: str) -> str:
+    return label.replace("cassandra-", "Cassandra, ").replace("helenus", "Helenus").replace("-", " ")
 
 
-def report(path: str) -> None:
-    everything = results(path)
-    good = [result for result in everything if not result.get("problems")]
-    runs: dict[tuple[str, str], list[Result]] = {}
-    for result in good:
-        if "workload" in result:
-            runs.setdefault((result["workload"], result["label"]), []).append(result)
-    peers = sorted({label for _, label in runs if label.startswith("cassandra")})
-    print("Server CPU, µs per operation: median (least–greatest) of the runs\n")
-    print("| operation | floor | Helenus |" + "".join(f" {peer} | ratio |" for peer in peers))
-    print("|---|---:|---:|" + "---:|---:|" * len(peers))
-    field = "server_cpu_us_per_op"
-    for workload, name in WORKLOADS.items():
-        ours = runs.get((workload, "helenus"), [])
-        if not ours:
+def cpu(run: Result) -> float:
+    """Microseconds per operation, without the JIT compiler."""
+    return run["server_cpu_us_per_op"] - run["server_jit_us_per_op"]
+
+
+def jit_share(run: Result) -> float:
+    return run["server_jit_us_per_op"] / run["server_cpu_us_per_op"] if run["server_cpu_us_per_op"] else 0
+
+
+def problems(run: Result) -> list[str]:
+    found = [f"{run[count]} {count} ({run[first]})"
+             for count, first in (("errors", "first_error"), ("mismatches", "first_mismatch")) if run[count]]
+    if run["unsent"]:
+        found.append(f"{run['unsent']} requests unsent")
+    return found + ["interrupted"] * run["interrupted"]
+
+
+def rounded(value: float) -> str:
+    return f"{value:.{0 if value >= 100 else 1 if value >= 10 else 2}f}"
+
+
+def median_cpu(runs: list[Result]) -> float:
+    return statistics.median(map(cpu, runs))
+
+
+def cpu_rows(runs: list[Result]) -> dict[str, Row]:
+    """A run with a small block cache has its own row, which shares the peers' runs of that operation."""
+    rows: dict[str, Row] = {}
+    for run in runs:
+        name, label = OPERATIONS.get(run["workload"]), run["label"]
+        if name is None or cpu(run) <= 0:
             continue
-        floor = median(runs.get((workload, "echo"), []), field)
-        line = f"| {name} | {'–' if floor is None else format(floor, '.2f')} | {span(ours, field)} |"
-        for peer in peers:
-            theirs = runs.get((workload, peer), [])
-            ratio = (median(theirs, field) or 0) / max(0.01, median(ours, field) or 0)
-            line += f" {span(theirs, field)} | {ratio:.1f} |" if theirs else " – | – |"
-        print(line)
-    print("\n| round | server | workload | operations | s | ops/s | p50 ms | p99 ms | p99.9 ms"
-          " | µs/op | client µs/op | RSS MiB | flushes | errors | problems |")
-    print("|---|---|---|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---:|---|")
-    for run in everything:
-        if "workload" in run and run["workload"] in ("load", *WORKLOADS):
-            print("| " + " | ".join(str(run.get(key, "")) for key in (
-                "round", "label", "workload", "ops", "seconds", "ops_per_s", "p50_ms", "p99_ms",
-                "p999_ms", field, "client_cpu_us_per_op", "server_rss_mib", "flushes", "errors"))
-                + f" | {'; '.join(run.get('problems', []))} |")
-    print("\n| round | server | values after | expected | rows | wrong | missing | strange |")
-    print("|---|---|---|---|---:|---:|---:|---:|")
-    for check in everything:
-        if "check" in check:
-            print("| " + " | ".join(str(check.get(key, "")) for key in (
-                "round", "label", "stage", "check", "rows", "wrong", "missing", "strange")) + " |")
-    print()
-    for setup in sorted({result["setup"] for result in everything if "setup" in result}):
-        print(setup)
-    repeated = {(run["round"], run["label"], run["workload"]) for run in good
-                if "workload" in run and "round" in run}
-    bad = [run for run in everything if run.get("problems")
-           and not (run["problems"] == [TOO_FEW]
-                    and (run.get("round"), run["label"], run["workload"]) in repeated)]
-    for run in bad:
-        what = run.get("workload") or run.get("check") or "a run"
-        print(f"Failed: {run['label']}, {what}, round {run.get('round')}: {'; '.join(run['problems'])}")
-    sys.exit(1 if bad else 0)
+        if run["rate"]:
+            name += f", {run['rate']:,}/s"
+        rows.setdefault(name, {}).setdefault(label, []).append(run)
+    for name, row in list(rows.items()):
+        small = {label.removesuffix(UNCACHED): row.pop(label) for label in list(row) if UNCACHED in label}
+        if small:
+            rows[name + ", larger than the block cache"] = small | {
+                label: peer for label, peer in row.items() if is_peer(label)}
+    return rows
+
+
+def cpu_cell(runs: list[Result]) -> str:
+    cold = " (not warm)" if statistics.median(map(jit_share, runs)) > WARM_JIT_SHARE else ""
+    return f"{rounded(median_cpu(runs))} µs{cold}{' (with failures)' if any(map(problems, runs)) else ''}"
+
+
+def print_table(caption: str, header: list[str], rows: list[list[str]]) -> None:
+    if rows:
+        print(f"{caption}\n\n| {' | '.join(header)} |\n|---|{'---:|' * (len(header) - 1)}")
+        print("".join(f"| {' | '.join(row)} |\n" for row in rows))
+
+
+def print_cpu(runs: list[Result]) -> None:
+    labels = list(dict.fromkeys(run["label"].removesuffix(UNCACHED) for run in runs))
+    header = ["operation" if all(run["settings"]["nodes"] == "1" for run in runs) else "replicated operation"]
+    for label in labels:
+        header += [title(label)] + ["ratio"] * is_peer(label)
+    rows = []
+    for name, row in cpu_rows(runs).items():
+        cells = [name]
+        for label in labels:
+            cells.append(cpu_cell(row[label]) if label in row else "–")
+            if is_peer(label):
+                has_both = label in row and "helenus" in row
+                ratio = median_cpu(row[label]) / median_cpu(row["helenus"]) if has_both else 0
+                cells.append(f"{ratio:.1f}" if ratio else "–")
+        rows.append(cells)
+    print_table("Server CPU per operation without the JIT compiler, as medians of the runs:", header, rows)
+
+
+def report(directory: str) -> None:
+    runs = read_all(directory)
+    print_table(
+        "All runs:",
+        ["server", "workload", "warm-up", "seconds", "operations", "per second", "server µs", "JIT share",
+         "client µs", "problems"],
+        [[title(run["label"]), run["workload"], run["settings"]["warmup"], rounded(run["seconds"]),
+          f"{run['ops']:,}", f"{run['ops_per_s']:,}", rounded(run["server_cpu_us_per_op"]),
+          f"{jit_share(run):.0%}", rounded(run["client_cpu_us_per_op"]), "; ".join(problems(run))]
+         for run in runs])
+    print_cpu(runs)
+    print_table(
+        "Latency at a fixed rate, from the scheduled time:",
+        ["milliseconds", *PERCENTILES],
+        [[f"{title(run['label'])}, {name} ({run['workload']} at {run['rate']:,}/s)",
+          *(rounded(latency[each]) for each in PERCENTILES)]
+         for run in runs if run["rate"] for name, latency in run["operations"].items()])
+    if any(run["mismatches"] or problems(run) and not is_peer(run["label"]) for run in runs):
+        raise SystemExit("Some runs failed; see their problems above")
+
+
+def ratios(directory: str, minimum: str) -> None:
+    for name, row in cpu_rows(read_all(directory)).items():
+        for label in filter(is_peer, row):
+            if name != "load" and median_cpu(row[label]) < float(minimum) * median_cpu(row["helenus"]):
+                raise SystemExit(f"{name}: {title(label)} takes less than {minimum} times the CPU of Helenus")
 
 
 COMMANDS: dict[str, Callable[..., None]] = {
-    "watch": watch, "settle": settle, "seconds": seconds, "judge": judge, "report": report,
+    "report": report, "ratios": ratios, "last": last, "watch": watch, "flushes": flushes, "settle": settle,
 }
 if len(sys.argv) < 3 or sys.argv[1] not in COMMANDS:
     sys.exit(__doc__)

@@ -2,7 +2,7 @@
 # What indexes cost the server, in CPU time of its process: writes to a table without one, with one and with three,
 # and queries of columns with ten, ten thousand and as many values as rows, after a flush; then their size on disk.
 # Starts a Helenus, and compares what queries find with scans; with --peer DIR then an Apache Cassandra 5.0 with
-# storage-attached indexes, by the kit in DIR (see the head of compare.sh).
+# storage-attached indexes, by the scripts in DIR (see peer/README.md).
 #
 #   test/bench/indexes.sh [--rows N] [--heap SIZE] [--peer DIR]
 #

@@ -20,7 +20,7 @@ take_options 'seconds rows rate trials' 'work' "$@"
 . test/bench/java.sh
 
 work=$(mktemp -d -p "$work")
-address=127.0.0.26 port=9042 small=100000 server=
+address=${BENCH_ADDRESS:-127.0.0.26} port=9042 small=100000 server=
 cleanup() {
   if [ -n "$server" ] && kill "$server" 2>/dev/null; then wait "$server" 2>/dev/null || true; fi
   rm -rf "$work"
@@ -35,24 +35,24 @@ until grep -q '^Helenus is ready' "$work/out"; do
 done
 
 others() { # seconds
-  bench_program 256m OpenLoop "$address" "$port" "$small" paced "$1" "$rate"
+  tools/bin/helenus bench mixed --host "$address:$port" --rows "$small" --rate "$rate" --warmup 2 --duration "$1" --quiet --json
 }
 
 heap() { # MiB that are in use after a collection
   "${java%java}jcmd" "$server" GC.class_histogram | awk '/^Total/ {printf "%d", $3 / 1048576}'
 }
 
-field() { sed -n "s/.*\"operation\":\"$1\".*\"$2\":\\([0-9.]*\\).*/\\1/p" "$work/others"; }
+field() { python3 test/bench/compare.py last "$work/others" operations "$1" "$2"; }
 
 failed=
 line() { # trial, whether the others were served
-  printf '%-8s | %8s | %8s | %8s | %8s | %4s\n' "$1" "$(field read p99_ms)" "$(field read max_ms)" \
-    "$(field write p99_ms)" "$(field write max_ms)" "$(heap)"
-  awk -v r="$(field read p99_ms)" -v w="$(field write p99_ms)" 'BEGIN {exit !(r < 50 && w < 50)}' ||
+  printf '%-8s | %8s | %8s | %8s | %8s | %4s\n' "$1" "$(field read p99)" "$(field read max)" \
+    "$(field write p99)" "$(field write max)" "$(heap)"
+  awk -v r="$(field read p99)" -v w="$(field write p99)" 'BEGIN {exit !(r < 50 && w < 50)}' ||
     failed="$failed $1"
 }
 
-bench_program 256m OpenLoop "$address" "$port" "$small" load 0 >&2
+tools/bin/helenus bench load --host "$address:$port" --rows "$small" >&2
 tools/bin/cqlsh "$address" "$port" -e "CREATE TABLE bench.big (id int PRIMARY KEY, v text);
   CREATE TABLE bench.empty (p int, c int, v int, PRIMARY KEY (p, c))"
 awk -v n="$rows" 'BEGIN {print "id,v"; for (i = 0; i < n; i++) printf "%d,value %d\n", i, i}' |
@@ -64,7 +64,7 @@ echo "---------|---------:|---------:|---------:|---------:|----:"
 others "$seconds" >"$work/others" || failed="$failed alone"
 line nobody
 for trial in ${trials//,/ }; do
-  bench_program 256m GreedyClients "$address" "$port" "$trial" "$((seconds + 2))" >"$work/$trial" 2>&1 &
+  bench_program 256m GreedyClients "$address" "$port" "$trial" "$((seconds + 7))" >"$work/$trial" 2>&1 &
   greedy=$!
   sleep 2
   others "$seconds" >"$work/others" || failed="$failed $trial"

@@ -1,54 +1,37 @@
 #!/usr/bin/env bash
-# CPU of all servers for each replicated operation: three nodes, three replicas, LOCAL_QUORUM, with 64 requests in flight
-# and at a fixed rate. Then the same of an Apache Cassandra, if there is a kit that starts three nodes of one
-# (cassandra-cluster.sh).
+# CPU of all nodes per operation, with three replicas at LOCAL_QUORUM: with 64 requests in flight, then at a fixed rate.
+# With --peer DIR (see peer/README.md), the same on Apache Cassandra 5.0 with its default settings.
 #
-#   test/bench/replicated.sh [--rate N] [--warmup SECONDS] [--seconds SECONDS] [--first-address IP] [--peer DIR]
+#   test/bench/replicated.sh [--nodes N] [--only write,read,counter,lwt] [--rows N] [--rate N] [--heap SIZE]
+#                            [--warmup SECONDS] [--max-warmup SECONDS] [--seconds N]
+#                            [--name NAME] [--results DIR] [--peer DIR] [--first-address IP]
 #
-# Threads that compile are left out on both sides. Nothing else should use the machine meanwhile.
+# --rate 0 leaves the fixed rate out. --name (helenus) labels Helenus's results. compare.sh describes the other options.
 set -euo pipefail
-rate=1000 warmup=40 seconds=20 first=127.0.0.1 peer=
-while [ $# -gt 0 ]; do
-  [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
-  case $1 in
-    --rate) rate=$2 ;;
-    --warmup) warmup=$2 ;;
-    --seconds) seconds=$2 ;;
-    --first-address) first=$2 ;;
-    --peer) peer=$(cd "$2" && pwd) ;;
-    *) echo "Unknown option $1" >&2; exit 2 ;;
-  esac
-  shift 2
-done
+start=$PWD
 cd "${BASH_SOURCE[0]%/*}/../.."
-work=$(mktemp -d)
-helenus=$PWD/tools/bin/helenus
+. test/bench/options.sh
+. test/bench/servers.sh
 
-cleanup() {
-  HOME=$work "$helenus" cluster stop --data "$work/cluster" >/dev/null 2>&1 || true
-  rm -rf "$work"
-}
-trap cleanup EXIT
+nodes=3 only=write,read,counter,lwt rows=20000 rate=1000 heap=1G seconds=20 name=helenus peer=${HELENUS_PEER:-}
+take_options 'nodes only rows rate heap warmup max-warmup seconds name first-address' 'results peer' "$@"
+connection=(--consistency LOCAL_QUORUM --replication 3)
 
-measure() { # first address, pids
-  local addresses=$1 i
-  for i in 1 2; do
-    addresses+=,${1%.*}.$((${1##*.} + i))
+run() { # server, name
+  local workload keys
+  start_server "$1" "$nodes"
+  load "$2" --rows "$rows" --concurrency 64
+  for workload in ${only//,/ }; do
+    keys=(--rows "$rows")
+    [ "$workload" != lwt ] || keys=()
+    measure "$2" "$workload" "${keys[@]}" --concurrency 64
+    [ "$rate" = 0 ] || warmup=2 max_warmup=$warmup_at_rate measure "$2" "$workload" "${keys[@]}" --rate "$rate" --concurrency 512
   done
-  "$java" -Xmx256m -Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider -Dslf4j.internal.verbosity=ERROR \
-    --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -cp "tools/target/lib/*" \
-    test/bench/Paced.java "$addresses" "$2" "$rate" "$warmup" "$seconds"
+  stop_server
 }
 
-HOME=$work "$helenus" cluster start --nodes dc1:3 --first-address "$first" --data "$work/cluster"
-pids=$(sed -n 's|.*"pid": \([0-9]*\).*|\1|p' "$work/cluster/cluster.json" | paste -sd,)
-java=$(readlink -f "/proc/${pids%%,*}/exe")
-echo "Helenus:"
-measure "$first" "$pids"
-HOME=$work "$helenus" cluster stop --data "$work/cluster"
-if [ -n "$peer" ]; then
-  "$peer/cassandra-cluster.sh" start --fresh
-  echo "Cassandra:"
-  measure 127.0.0.1 "$("$peer/cassandra-cluster.sh" pids)" || true
-  "$peer/cassandra-cluster.sh" stop
-fi
+warmup_at_rate=$((max_warmup / 3 + 2)) # the closed loop has warmed the server
+begin_results
+run helenus "$name"
+[ -z "$peer" ] || run cassandra-default cassandra-default
+report

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Search for the nearest vectors: what it takes to write and to index them, how long a query takes, and how many of the
-# ten nearest it finds. Starts a Helenus; with --peer DIR then an Apache Cassandra 5.0, by the kit in DIR (see the head
-# of compare.sh). The vectors have 128 dimensions and lie around 1 000 centres, spread along 16 directions, with a
+# ten nearest it finds. Starts a Helenus; with --peer DIR then an Apache Cassandra 5.0, by the scripts in DIR (see
+# peer/README.md). The vectors have 128 dimensions and lie around 1 000 centres, spread along 16 directions, with a
 # little noise.
 #
 #   test/bench/vectors.sh [--vectors N] [--heap SIZE] [--peer DIR]

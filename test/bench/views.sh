@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # What a materialized view costs the server, in CPU time of its process: writes to a table without one and with one,
 # of new rows, of rows that stay where they are in the view, and of rows that move. Starts a Helenus; with --peer DIR then
-# an Apache Cassandra 5.0 by the kit in DIR (see the head of compare.sh), whose settings must allow views.
+# an Apache Cassandra 5.0 by the scripts in DIR (see peer/README.md), whose settings must allow views.
 #
 #   test/bench/views.sh [--rows N] [--heap SIZE] [--peer DIR]
 #

@@ -39,7 +39,7 @@ ${PEER_YAML_EXTRA:-}
 YAML
 } >"$cass_home/conf/cassandra.yaml"
 
-read -ra extra -d '' <<<"${PEER_JVM_EXTRA:-}" || true
+read -r -d '' -a extra <<<"${PEER_JVM_EXTRA:-}" || true
 agent=("$cass_lib"/jamm-*.jar)
 (
   cd "$cass_home"

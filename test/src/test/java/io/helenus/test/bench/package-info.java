@@ -3,15 +3,11 @@
 ///
 /// | program                                   | script            | does                                |
 /// |-------------------------------------------|-------------------|-------------------------------------|
-/// | [io.helenus.test.bench.CheckValues]       | `check-values.sh` | reads back what the load generator  |
-/// |                                           |                   | wrote, and compares every byte      |
 /// | [io.helenus.test.bench.VolumeCheck]       | `ten-million.sh`  | fills a table, reads it back        |
 /// | [io.helenus.test.bench.VolumeCsv]         | `bulk-twenty-     | writes the same rows as CSV         |
 /// |                                           | million.sh`       |                                     |
 /// | [io.helenus.test.bench.AloneBench]        | `alone.sh`        | bulk writes, and reads back, tables |
 /// |                                           |                   | of several sizes                    |
-/// | [io.helenus.test.bench.OpenLoop]          | `latency.sh`,     | latencies at a fixed rate           |
-/// |                                           | `neighbours.sh`   |                                     |
 /// | [io.helenus.test.bench.PairedCost] | `authentication.sh`, `checkouts.sh` | CPU per request of two nodes, side by side |
 /// | [io.helenus.test.bench.GreedyClients]     | `neighbours.sh`   | asks for too much, beside others    |
 ///

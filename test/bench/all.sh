@@ -1,0 +1,110 @@
+#!/usr/bin/env bash
+# Measures the tables of README.md by name, one after the other. Nothing else should use the machine meanwhile.
+#
+#   test/bench/all.sh list
+#   test/bench/all.sh [--results DIR] [--peer DIR] all|targets|TABLE... [-- OPTION...]
+#
+# "list" prints each table's expected minutes on two cores, and its command. "targets" is a short selection of the main
+# results; "all" is every other table. Options after -- are added to each command.
+#
+# A table appends its output to DIR/TABLE.log, and keeps result files and HTML reports in DIR/TABLE/TIME. DIR/runs.tsv
+# records the commit, duration and exit code of each run. A table that has passed is skipped, so the same command resumes
+# an interrupted run; use a new DIR (default: target/bench) to measure again. A table that fails, or takes five times
+# its expected duration, does not stop the others; the exit code is then 1.
+set -euo pipefail
+start=$PWD
+cd "${BASH_SOURCE[0]%/*}/../.."
+. test/bench/options.sh
+
+# Name, minutes and command. PEER and RESULTS stand for directories.
+tables='
+target-single       14  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,uncached --warmup 6 --max-warmup 35 --seconds 10 --flushes 1 --tail-seconds 45 --peer PEER --results RESULTS
+target-projection    1  projection.py
+target-first-minute  3  first-minute.sh
+target-replicated    6  replicated.sh --rate 0 --warmup 5 --max-warmup 25 --seconds 6 --peer PEER --results RESULTS
+single              30  compare.sh --rounds 1 --only write,read,scan,timeseries,latest20,counter,lwt --warmup 10 --peer PEER --results RESULTS
+large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
+tls                  6  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
+replicated          17  replicated.sh --warmup 10 --seconds 10 --peer PEER --results RESULTS
+latency             16  latency.sh --peer PEER --results RESULTS
+first-minute         3  first-minute.sh
+projection           1  projection.py
+growth-rows         20  growth/rows.sh --results RESULTS
+growth-nodes        15  growth/nodes.sh --results RESULTS
+neighbours           4  neighbours.sh
+authentication       4  authentication.sh --rounds 6
+indexes             15  indexes.sh --peer PEER
+vectors             25  vectors.sh --peer PEER
+views                2  cluster-views.sh --rows 150000
+aggregates          15  aggregates.sh --peer PEER
+compaction          12  compaction.sh --peer PEER
+bulk-replicas        6  bulk-replicas.py
+repair-bootstrap    12  repair-bootstrap.sh PEER
+repair               8  repair.py
+repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/s
+start                1  ../../.ci/measure-start 2
+parser               2  jmh.sh Pars
+ten-million          3  ten-million.sh
+bulk-import          4  bulk-twenty-million.sh
+cassandra-sstables   8  cassandra-sstables.sh --replicas 2,1 --peer PEER
+bulk-writer          3  bulk.sh --peer PEER
+replay               5  replay.sh
+alone               20  alone.sh
+'
+
+results=$PWD/target/bench peer=${HELENUS_PEER:-$PWD/test/bench/peer} options=() chosen=()
+while [[ ${1:-} == --?* ]]; do
+  options+=("${@:1:2}")
+  shift 2 || shift
+done
+take_options '' 'results peer' "${options[@]}"
+
+names() { awk "NF && $1 {print \$1}" <<<"$tables"; } # an awk condition
+while [ $# -gt 0 ] && [ "$1" != -- ]; do
+  case $1 in
+    list) sed '/^$/d' <<<"$tables"; exit ;;
+    targets) mapfile -t -O ${#chosen[@]} chosen < <(names '/^target-/') ;;
+    all) mapfile -t -O ${#chosen[@]} chosen < <(names '!/^target-/') ;;
+    *)
+      grep -qxF -- "$1" <(names 1) || { echo "Unknown table $1; try '$0 list'" >&2; exit 2; }
+      chosen+=("$1")
+      ;;
+  esac
+  shift
+done
+[ ${#chosen[@]} -gt 0 ] || { echo "Usage: $0 [--results DIR] [--peer DIR] list|all|targets|TABLE... [-- OPTION...]" >&2; exit 2; }
+extra=("${@:2}")
+
+run() { # name
+  local minutes word words command=() begin=$SECONDS code=0 time
+  time=$(date -u +%Y%m%dT%H%M%SZ)
+  read -r _ minutes words < <(grep "^$1 " <<<"$tables")
+  for word in $words; do
+    case $word in
+      PEER) command+=("$peer") ;;
+      RESULTS) command+=("$results/$1/$time") ;;
+      *) command+=("$word") ;;
+    esac
+  done
+  {
+    echo "#### $1, about $minutes min, from $time: ${command[*]} ${extra[*]}"
+    timeout --foreground "$((5 * minutes))m" "test/bench/${command[0]}" "${command[@]:1}" "${extra[@]}" </dev/null 2>&1
+  } | tee -a "$results/$1.log" || code=$?
+  printf '%s\t%s\t%s\t%s\t%s\n' "$1" "$time" "$commit" $((SECONDS - begin)) "$code" >>"$results/runs.tsv"
+  return "$code"
+}
+
+mkdir -p "$results"
+[ -e "$results/runs.tsv" ] || printf 'table\tstart\tcommit\tseconds\texit code\n' >"$results/runs.tsv"
+commit=$(git describe --always --dirty 2>/dev/null || echo unknown)
+failed=0
+for name in "${chosen[@]}"; do
+  if grep -q "^$name"$'\t.*\t0$' "$results/runs.tsv"; then
+    echo "#### $name has passed already; see $results/$name.log"
+  else
+    run "$name" || failed=1
+  fi
+done
+echo
+awk -F '\t' '{printf "%-20s %-17s %-15s %7s %9s\n", $1, $2, $3, $4, $5}' "$results/runs.tsv"
+exit "$failed"
