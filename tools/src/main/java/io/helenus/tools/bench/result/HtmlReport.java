@@ -113,7 +113,7 @@ public final class HtmlReport {
         header(
                 runs,
                 runs.size() == 2
-                        ? "<th title='The second column divided by the first'>ratio</th>"
+                        ? "<th title='The second column compared with the first'>change</th>"
                         : "");
         row(unit + "s per second", runs, true, RunResult::operationsPerSecond);
         row("server CPU per %s, µs".formatted(unit), runs, false, run -> run.cpu().server());
@@ -186,13 +186,12 @@ public final class HtmlReport {
         }
         if (values.length == 2 && values[0] > 0 && values[1] > 0) {
             double ratio = values[1] / values[0];
+            double factor = Math.max(ratio, 1 / ratio);
             String verdict =
-                    Math.max(ratio, 1 / ratio) < NOISE
-                            ? ""
-                            : (ratio > 1) == isHigherBetter ? "better" : "worse";
+                    factor < NOISE ? "" : (ratio > 1) == isHigherBetter ? "better" : "worse";
             html.append(
                     "<td class='%s'>%s× <small>%s</small></td>"
-                            .formatted(verdict, Numbers.rounded(ratio), verdict));
+                            .formatted(verdict, Numbers.rounded(factor), verdict));
         }
         html.append("</tr>\n");
     }

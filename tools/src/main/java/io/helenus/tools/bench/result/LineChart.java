@@ -14,7 +14,7 @@ final class LineChart {
     private static final int WIDTH = 520;
     private static final int HEIGHT = 250;
     private static final int LEFT = 58;
-    private static final int RIGHT = WIDTH - 26;
+    private static final int RIGHT = WIDTH - 38;
     private static final int TOP = 10;
     private static final int BOTTOM = HEIGHT - 26;
     private static final int TICKS = 5;
