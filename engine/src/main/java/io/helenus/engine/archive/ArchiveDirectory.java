@@ -112,7 +112,7 @@ public final class ArchiveDirectory {
         files.createDirectories(directory);
         files.delete(temporary);
         try (BlockFile file = files.create(temporary)) {
-            file.write(ByteBuffer.wrap(Envelope.wrap(content, content.length)));
+            file.write(Envelope.wrap(content));
             file.force();
         }
         files.move(temporary, directory.resolve(name));

@@ -20,7 +20,11 @@ import java.util.stream.Collectors;
 
 /// Uploads a timeline up to the present, in rounds: the catalog if it has changed, the new log chunks, then the head.
 final class LogUploader implements Worker.Task {
-    private static final int CHUNK_BYTES = 4 << 20;
+    /// Leaves a margin below 8 MiB, where the buffer would double and S3 would need a multipart upload.
+    private static final int CHUNK_BYTES = 7 << 20;
+
+    /// Between the heads of a round that takes long.
+    private static final long HEAD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /// How far another node's clock may be ahead when it asks for a moment.
     private static final long SKEW_MILLIS_MAX = TimeUnit.SECONDS.toMillis(5);
@@ -31,6 +35,7 @@ final class LogUploader implements Worker.Task {
     private final CommitLog log;
     private final LongAdder uploadedBytes;
     private final AtomicLong requestedThrough = new AtomicLong();
+    private LogChunkWriter chunk = new LogChunkWriter();
     private volatile long uploadedThrough;
 
     LogUploader(
@@ -77,6 +82,9 @@ final class LogUploader implements Worker.Task {
             store.put(catalog);
             timeline.setUploadedCatalog(catalog);
         }
+        if (end == timeline.progress().position()) {
+            chunk = new LogChunkWriter(); // an idle node keeps no buffer
+        }
         Round round = new Round(timeline, catalog);
         try {
             log.read(timeline.progress().position(), end, round::visit);
@@ -87,6 +95,7 @@ final class LogUploader implements Worker.Task {
             throw new IOException(e.getMessage(), e);
         }
         round.upload(end, through);
+        round.uploadHead();
     }
 
     /// False if the store has lost the timeline, or the data directory has been replaced by an older copy.
@@ -103,7 +112,7 @@ final class LogUploader implements Worker.Task {
         private final Timeline timeline;
         private final long catalogVersion;
         private final Set<UUID> tables;
-        private final LogChunkWriter chunk = new LogChunkWriter();
+        private long headNanos = environment.storage().nanoTime();
         private long arrival;
         private UUID table = new UUID(0, 0);
         private boolean isArchived;
@@ -146,6 +155,9 @@ final class LogUploader implements Worker.Task {
             if (chunk.bytes() >= CHUNK_BYTES) {
                 try {
                     upload(record.position(), arrival - 1);
+                    if (environment.storage().nanoTime() - headNanos >= HEAD_NANOS) {
+                        uploadHead();
+                    }
                 } catch (IOException e) {
                     throw new UncheckedIOException(e);
                 }
@@ -165,10 +177,15 @@ final class LogUploader implements Worker.Task {
                     new Progress(position, logEnd, arrival, Math.max(through, before.through()));
             timeline.advance(next);
             recorder.releaseLog(timeline);
-            Head head = new Head(next.through(), logEnd, catalogVersion);
+        }
+
+        void uploadHead() throws IOException {
+            Progress saved = timeline.progress();
+            Head head = new Head(saved.through(), saved.logEnd(), catalogVersion);
             store.put(timeline.id(), head);
             timeline.setUploadedHead(head);
-            uploadedThrough = next.through();
+            uploadedThrough = head.through();
+            headNanos = environment.storage().nanoTime();
         }
     }
 }

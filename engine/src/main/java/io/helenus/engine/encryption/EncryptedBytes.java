@@ -16,12 +16,18 @@ public final class EncryptedBytes {
         codec = new FileCodec(keys, random);
     }
 
+    /// Whether there is a current key.
+    public boolean encrypts() {
+        return codec.keys().current() != null;
+    }
+
     /// Encrypts with the current key; returns the argument if there is none.
     public byte[] encrypt(byte[] plain) throws IOException {
-        if (codec.keys().current() == null) {
+        if (!encrypts()) {
             return plain;
         }
         MemoryFile stored = new MemoryFile("", new byte[0]);
+        stored.bytes = new byte[plain.length + plain.length / 64]; // frames add about 1 %
         codec.copy(new MemoryFile("", plain), stored, FileCodec.Cancellation.NEVER);
         return Arrays.copyOf(stored.bytes, stored.length);
     }

@@ -153,9 +153,7 @@ final class S3Client implements AutoCloseable {
         }
         HttpRequest.Builder signed =
                 HttpRequest.newBuilder()
-                        .method(
-                                request.method().name(),
-                                HttpRequest.BodyPublishers.ofByteArray(request.body()));
+                        .method(request.method().name(), new ArrayPublisher(request.body()));
         Request unsigned =
                 Client.s3()
                         .region(known.region())

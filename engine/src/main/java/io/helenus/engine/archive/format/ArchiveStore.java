@@ -4,8 +4,11 @@ import io.helenus.engine.encryption.EncryptedBytes;
 import io.helenus.engine.objectstore.ObjectInfo;
 import io.helenus.engine.objectstore.ObjectNotFoundException;
 import io.helenus.engine.objectstore.ObjectStore;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -123,13 +126,11 @@ public final class ArchiveStore {
     }
 
     public void put(TimelineId timeline, Head head) throws IOException {
-        byte[] content = head.encode();
-        int _ = put(timeline.prefix() + HEAD, Envelope.wrap(content, content.length));
+        int _ = put(timeline.prefix() + HEAD, Envelope.wrap(head.encode()));
     }
 
     public void put(Catalog catalog) throws IOException {
-        byte[] content = catalog.encode();
-        int _ = put(catalog.timeline().prefix() + CATALOG, Envelope.wrap(content, content.length));
+        int _ = put(catalog.timeline().prefix() + CATALOG, Envelope.wrap(catalog.encode()));
     }
 
     /// Finishes and uploads a chunk.
@@ -152,10 +153,16 @@ public final class ArchiveStore {
         }
     }
 
-    private int put(String key, byte[] wrapped) throws IOException {
-        byte[] stored = encryption.encrypt(wrapped);
-        store.put(key, stored);
-        return stored.length;
+    @SuppressWarnings("ByteBufferBackingArray") // an envelope begins its array
+    private int put(String key, ByteBuffer envelope) throws IOException {
+        byte[] stored = envelope.array();
+        int length = envelope.limit();
+        if (encryption.encrypts()) {
+            stored = encryption.encrypt(Arrays.copyOf(stored, length));
+            length = stored.length;
+        }
+        store.put(key, new ByteArrayInputStream(stored, 0, length), length);
+        return length;
     }
 
     private <T> T get(String key, Function<byte[], T> decoder) throws IOException {

@@ -15,20 +15,40 @@ public final class Envelope {
     private static final int CRC_AT = 4;
     private static final int VERSION_AT = 8;
     private static final int LENGTH_AT = 12;
-    private static final int HEADER_BYTES = 16;
+    private static final int UNCOMPRESSED = -1;
+    private static final int SAMPLE_BYTES = 64 << 10;
+
+    static final int HEADER_BYTES = 16;
 
     private Envelope() {}
 
-    public static byte[] wrap(byte[] content, int length) {
+    public static ByteBuffer wrap(byte[] content) {
+        byte[] array = new byte[HEADER_BYTES + content.length];
+        System.arraycopy(content, 0, array, HEADER_BYTES, content.length);
+        return wrapInPlace(array, array.length);
+    }
+
+    /// Compresses only if a sample shrinks by a third: otherwise LZ4 costs more CPU time than the upload of what it saves.
+    ///
+    /// @param array has the content from [#HEADER_BYTES] up to `end`; the result may share it
+    static ByteBuffer wrapInPlace(byte[] array, int end) {
+        int length = end - HEADER_BYTES;
+        int sampleBytes = Math.min(length, SAMPLE_BYTES);
+        ByteBuffer out;
+        if (compress(array, sampleBytes).limit() > sampleBytes * 2 / 3) {
+            out = ByteBuffer.wrap(array, 0, end).putInt(LENGTH_AT, UNCOMPRESSED);
+        } else {
+            out = compress(array, length).putInt(LENGTH_AT, length);
+        }
+        out.putInt(0, MAGIC).putInt(VERSION_AT, VERSION);
+        return out.putInt(CRC_AT, checksum(out.array(), out.limit()));
+    }
+
+    private static ByteBuffer compress(byte[] array, int length) {
         LZ4Compressor lz4 = Compression.lz4Compressor();
         byte[] out = new byte[HEADER_BYTES + lz4.maxCompressedLength(length)];
-        int end = HEADER_BYTES + lz4.compress(content, 0, length, out, HEADER_BYTES);
-        ByteBuffer.wrap(out)
-                .putInt(0, MAGIC)
-                .putInt(VERSION_AT, VERSION)
-                .putInt(LENGTH_AT, length)
-                .putInt(CRC_AT, checksum(out, end));
-        return Arrays.copyOf(out, end);
+        int compressed = lz4.compress(array, HEADER_BYTES, length, out, HEADER_BYTES);
+        return ByteBuffer.wrap(out, 0, HEADER_BYTES + compressed);
     }
 
     /// @param name for error messages
@@ -48,6 +68,9 @@ public final class Envelope {
                             .formatted(name, header.getInt(VERSION_AT), VERSION));
         }
         try {
+            if (header.getInt(LENGTH_AT) == UNCOMPRESSED) {
+                return decoder.apply(Arrays.copyOfRange(stored, HEADER_BYTES, stored.length));
+            }
             byte[] content = new byte[header.getInt(LENGTH_AT)];
             int _ =
                     Compression.lz4Decompressor()

@@ -48,9 +48,10 @@ public final class LogChunk {
                 }
                 case LogChunkWriter.TABLE ->
                         isWanted = table.equals(new UUID(in.getLong(), in.getLong()));
-                case LogChunkWriter.MUTATION -> {
-                    position += in.getLong();
-                    int length = in.getInt();
+                case LogChunkWriter.MUTATION, LogChunkWriter.SHORT_MUTATION -> {
+                    boolean isShort = type == LogChunkWriter.SHORT_MUTATION;
+                    position += isShort ? in.getChar() : in.getLong();
+                    int length = isShort ? in.getChar() : in.getInt();
                     if (isWanted && position > afterPosition) {
                         visitor.mutation(content, in.position(), length);
                     }

@@ -1,6 +1,7 @@
 package io.helenus.engine.archive.format;
 
 import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +11,9 @@ public final class LogChunkWriter {
     static final int TABLE = 2;
     static final int MUTATION = 3;
     static final int END = 4;
+    static final int SHORT_MUTATION = 5;
 
-    private final ByteWriter out = new ByteWriter();
+    private final ByteWriter out = new ByteWriter(1 << 10);
     private long from;
     private long firstArrival;
     private long lastPosition;
@@ -22,14 +24,14 @@ public final class LogChunkWriter {
     ///
     /// @param position where the previous chunk ends
     public void begin(long position) {
-        out.clear();
+        out.clear().writeBytes(new byte[Envelope.HEADER_BYTES]);
         from = position;
         lastPosition = position;
         lastTable = null;
     }
 
     public boolean isEmpty() {
-        return out.length() == 0;
+        return out.length() == Envelope.HEADER_BYTES;
     }
 
     public int bytes() {
@@ -51,8 +53,12 @@ public final class LogChunkWriter {
                     .writeLong(table.getLeastSignificantBits());
             lastTable = table;
         }
-        // With equal writes these 13 bytes repeat, so compression removes them.
-        out.writeByte(MUTATION).writeLong(position - lastPosition).writeInt(length);
+        long distance = position - lastPosition;
+        if (distance <= 0xffff && length <= 0xffff) {
+            out.writeByte(SHORT_MUTATION).writeShort((int) distance).writeShort(length);
+        } else {
+            out.writeByte(MUTATION).writeLong(distance).writeInt(length);
+        }
         out.writeBytes(array, offset, length);
         lastPosition = position;
     }
@@ -62,8 +68,8 @@ public final class LogChunkWriter {
     }
 
     /// @param to the position where the next chunk begins
-    byte[] finish(long to) {
+    ByteBuffer finish(long to) {
         out.writeByte(END).writeLong(to);
-        return Envelope.wrap(out.array(), out.length());
+        return Envelope.wrapInPlace(out.array(), out.length());
     }
 }

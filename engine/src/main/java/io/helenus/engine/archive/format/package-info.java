@@ -19,8 +19,8 @@
 /// | 0 | 4 | `HARC` |
 /// | 4 | 4 | CRC32C of all that follows |
 /// | 8 | 4 | version: 1 |
-/// | 12 | 4 | length of the content |
-/// | 16 | … | the content, as one LZ4 block |
+/// | 12 | 4 | length of the content; -1 if that is not compressed |
+/// | 16 | … | the content, as one LZ4 block or as it is |
 ///
 /// **Head:** i64 through · i64 end of the last chunk · i64 catalog version.
 ///
@@ -46,6 +46,7 @@
 /// | 2 | table | uuid of the mutations that follow |
 /// | 3 | mutation | i64 its position, less the previous one or the chunk's · i32 n · n bytes |
 /// | 4 | end | i64 position where the next chunk begins |
+/// | 5 | short mutation | as 3, with two u16 |
 @NullMarked
 package io.helenus.engine.archive.format;
 
