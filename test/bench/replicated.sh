@@ -4,17 +4,17 @@
 #
 #   test/bench/replicated.sh [--nodes N] [--only write,read,counter,lwt] [--rows N] [--rate N] [--heap SIZE]
 #                            [--warmup SECONDS] [--max-warmup SECONDS] [--seconds N]
-#                            [--name NAME] [--results DIR] [--peer DIR] [--first-address IP]
+#                            [--label TEXT] [--results DIR] [--peer DIR] [--first-address IP]
 #
-# --rate 0 leaves the fixed rate out. --name (helenus) labels Helenus's results. compare.sh describes the other options.
+# --rate 0 leaves the fixed rate out. --label (helenus) names Helenus's results. compare.sh describes the other options.
 set -euo pipefail
 start=$PWD
 cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/options.sh
 . test/bench/servers.sh
 
-nodes=3 only=write,read,counter,lwt rows=20000 rate=1000 heap=1G seconds=20 name=helenus peer=${HELENUS_PEER:-}
-take_options 'nodes only rows rate heap warmup max-warmup seconds name first-address' 'results peer' "$@"
+nodes=3 only=write,read,counter,lwt rows=20000 rate=1000 heap=1G seconds=20 label=helenus peer=${HELENUS_PEER:-}
+take_options 'nodes only rows rate heap warmup max-warmup seconds label first-address' 'results peer' "$@"
 connection=(--consistency LOCAL_QUORUM --replication 3)
 
 run() { # server, name
@@ -32,6 +32,6 @@ run() { # server, name
 
 warmup_at_rate=$((max_warmup / 3 + 2)) # the closed loop has warmed the server
 begin_results
-run helenus "$name"
+run helenus "$label"
 [ -z "$peer" ] || run cassandra-default cassandra-default
 report

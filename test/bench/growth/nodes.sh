@@ -15,6 +15,6 @@ take_options 'sizes only heap warmup max-warmup seconds first-address' results "
 
 begin_results
 for size in ${sizes//,/ }; do # each run reports all sizes so far
-  HELENUS_PEER='' test/bench/replicated.sh --nodes "$size" --name "$size-nodes" --rate 0 --only "$only" --heap "$heap" \
+  HELENUS_PEER='' test/bench/replicated.sh --nodes "$size" --label "$size-nodes" --rate 0 --only "$only" --heap "$heap" \
     --warmup "$warmup" --max-warmup "$max_warmup" --seconds "$seconds" --results "$results" --first-address "$first_address"
 done
