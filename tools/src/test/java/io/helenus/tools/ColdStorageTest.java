@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -177,9 +178,10 @@ class ColdStorageTest {
 
     /// Deleted SSTables are closed by a background thread.
     private void awaitReferences(int expected) {
-        while (references() != expected) {
+        await(() -> {
             nodetool(0, "movecold");
-        }
+            return references() == expected;
+        });
     }
 
     @Test
@@ -291,9 +293,7 @@ class ColdStorageTest {
         builder.clock(Clock.fixed(NOW.plus(Duration.ofHours(2)), ZoneOffset.UTC));
         restart();
 
-        while (!table().sstables().isEmpty()) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        await(() -> table().sstables().isEmpty());
         bringObjectsOnline();
         awaitReferences(0);
     }
@@ -337,6 +337,35 @@ class ColdStorageTest {
 
         backup("delete", "second");
         assertThat(filesIn(store.resolve("sstables"))).isEmpty();
+    }
+
+    @Test
+    void theArchiveRestoresADroppedTableThatWasColdBeforeItsFirstBase() throws IOException {
+        load(" AND allow_auto_snapshot = false");
+        Clock system = Clock.systemUTC();
+        builder.clock(Clock.offset(system, Duration.between(system.instant(), NOW).plusMinutes(1)));
+        builder.set("archive_retention", "7d");
+        restart();
+        await(() ->
+                cql("SELECT table_name FROM system_views.restorable_windows WHERE keyspace_name = 'ks'")
+                                .rows()
+                                .size()
+                        == 1);
+        cql("DROP TABLE ks.t");
+        awaitReferences(0);
+
+        cql("RESTORE TABLE ks.t FROM TABLE ks.t");
+
+        String status = "SELECT status FROM system_views.restores WHERE keyspace_name = 'ks'";
+        await(() -> "completed".equals(cql(status).one().get(0)));
+        assertRows(ROWS);
+    }
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            assertThat(Thread.interrupted()).as("timed out").isFalse();
+            LockSupport.parkNanos(10_000_000);
+        }
     }
 
     private void backup(String command, String name) {
