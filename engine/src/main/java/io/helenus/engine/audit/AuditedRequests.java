@@ -7,6 +7,7 @@ import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.query.prefetch.PrefetchQueue;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,6 +73,11 @@ public final class AuditedRequests implements RequestHandler {
     @Override
     public @Nullable Prepared prepared(byte[] array, int offset, int length) {
         return handler.prepared(array, offset, length);
+    }
+
+    @Override
+    public boolean prefetch(PrefetchQueue queue) {
+        return handler.prefetch(queue);
     }
 
     @Override

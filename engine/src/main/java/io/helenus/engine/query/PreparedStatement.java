@@ -3,6 +3,7 @@ package io.helenus.engine.query;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.prefetch.PrefetchTarget;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.schema.Schema;
 import java.util.List;
@@ -23,7 +24,16 @@ final class PreparedStatement implements RequestHandler.Prepared {
     /// @param told what clients are told that prepare the statement now
     /// @param change number of the last change of what they are told; 0 if all were told the same
     /// @param markersChange the same for the markers alone
-    record Binding(Statement.Bound bound, ToldMetadata told, int change, int markersChange) {
+    record Binding(
+            Statement.Bound bound,
+            ToldMetadata told,
+            int change,
+            int markersChange,
+            @Nullable PrefetchTarget prefetchTarget) {
+        Binding(Statement.Bound bound, ToldMetadata told, int change, int markersChange) {
+            this(bound, told, change, markersChange, prefetchTargetOf(bound));
+        }
+
         /// The change that clients have to know of. Protocol v5 tells them of other columns with the rows.
         int changeToKnow(int protocolVersion) {
             return protocolVersion < 5 ? change : markersChange;
@@ -85,6 +95,20 @@ final class PreparedStatement implements RequestHandler.Prepared {
         }
         int change = changes.incrementAndGet();
         return new Binding(bound, now, change, sameMarkers ? lastMarkersChange : change);
+    }
+
+    private static @Nullable PrefetchTarget prefetchTargetOf(Statement.Bound bound) {
+        List<Integer> markers = bound.partitionKeyMarkers();
+        return bound.statement() instanceof Statement.Read read
+                        && read.plan().simpleRow()
+                        && !markers.isEmpty()
+                ? new PrefetchTarget(read.table(), markers)
+                : null;
+    }
+
+    @Override
+    public @Nullable PrefetchTarget prefetchTarget() {
+        return binding.prefetchTarget();
     }
 
     /// Its number in [PreparedAnew]. Set once, before others see the statement.

@@ -24,6 +24,7 @@ import io.helenus.engine.metrics.UserText;
 import io.helenus.engine.query.access.DataPermissions;
 import io.helenus.engine.query.access.RoleStatements;
 import io.helenus.engine.query.access.SchemaPermissions;
+import io.helenus.engine.query.prefetch.PrefetchQueue;
 import io.helenus.engine.query.restore.TableRestorer;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;
@@ -237,6 +238,11 @@ public final class QueryProcessor implements RequestHandler {
     @Override
     public @Nullable Prepared prepared(byte[] array, int offset, int length) {
         return length == PreparedId.BYTES ? preparation.get(array, offset) : null;
+    }
+
+    @Override
+    public boolean prefetch(PrefetchQueue queue) {
+        return queue.prefetch(takeWorker(false).reads);
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.helenus.engine.query;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.prefetch.PrefetchQueue;
+import io.helenus.engine.query.prefetch.PrefetchTarget;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -58,6 +60,11 @@ public interface RequestHandler {
             return CqlParser.parse(text());
         }
 
+        /// Null unless it reads one row, whose partition key is given by markers.
+        default @Nullable PrefetchTarget prefetchTarget() {
+            return null;
+        }
+
         int markerCount();
 
         /// Index of the marker with this name, or -1.
@@ -73,6 +80,13 @@ public interface RequestHandler {
 
     /// The statement with this id, or null: the transport then answers UNPREPARED.
     @Nullable Prepared prepared(byte[] array, int offset, int length);
+
+    /// Prefetches data for the requests that this event loop executes next.
+    ///
+    /// @return whether that pays for these statements
+    default boolean prefetch(PrefetchQueue queue) {
+        return false;
+    }
 
     /// EXECUTE.
     Outcome execute(

@@ -2,6 +2,7 @@ package io.helenus.engine.query;
 
 import io.helenus.cql.PasswordRedaction;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.prefetch.PrefetchQueue;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.tracing.Trace;
@@ -82,6 +83,11 @@ public final class TracedRequests implements RequestHandler {
     @Override
     public @Nullable Prepared prepared(byte[] array, int offset, int length) {
         return queries.prepared(array, offset, length);
+    }
+
+    @Override
+    public boolean prefetch(PrefetchQueue queue) {
+        return queries.prefetch(queue);
     }
 
     @Override

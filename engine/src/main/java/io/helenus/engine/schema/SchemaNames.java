@@ -40,7 +40,9 @@ public final class SchemaNames {
 
     /// Keyspaces that each node has for itself: nobody changes these.
     public static boolean isLocalSystem(String keyspace) {
-        return LOCAL.contains(keyspace.toLowerCase(Locale.ROOT));
+        // Asked for every read, so most names are excluded without converting them.
+        return keyspace.regionMatches(true, 0, SYSTEM, 0, SYSTEM.length())
+                && LOCAL.contains(keyspace.toLowerCase(Locale.ROOT));
     }
 
     /// Keyspaces whose tables are computed when they are read.

@@ -1,12 +1,14 @@
 package io.helenus.engine.storage;
 
 import io.helenus.engine.storage.memtable.MemtableCursor;
+import io.helenus.engine.storage.memtable.MemtablePrefetcher;
 import io.helenus.engine.storage.memtable.MemtableReaders;
 import io.helenus.engine.storage.memtable.MemtableRow;
 import io.helenus.engine.storage.read.ScanMemory;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTablePoint;
+import io.helenus.sstable.file.SSTablePrefetcher;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import java.util.ArrayList;
@@ -39,6 +41,7 @@ public final class ReadContext implements AutoCloseable {
     private final List<MemtableRow> memtableRows = new ArrayList<>();
     private RowCursor[] sources = new RowCursor[8];
     private int[] found = new int[8];
+    private @Nullable MemtablePrefetcher memtablePrefetcher;
     private boolean closed;
     private int looks;
     private @Nullable Set<Long> generations;
@@ -78,6 +81,18 @@ public final class ReadContext implements AutoCloseable {
             memtableRows.add(new MemtableRow());
         }
         return memtableRows.get(memtable);
+    }
+
+    MemtablePrefetcher memtablePrefetcher() {
+        if (memtablePrefetcher == null) {
+            memtablePrefetcher = new MemtablePrefetcher();
+        }
+        return memtablePrefetcher;
+    }
+
+    /// [ReadView#prefetch] adds partitions to it; the caller clears it before and runs it afterwards.
+    public SSTablePrefetcher filePrefetcher() {
+        return point.prefetcher();
     }
 
     public ReadBuffer buffer() {

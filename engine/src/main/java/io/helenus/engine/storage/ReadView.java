@@ -15,6 +15,7 @@ import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.memtable.MemtablePostings;
+import io.helenus.engine.storage.memtable.MemtablePrefetcher;
 import io.helenus.engine.storage.memtable.MemtableRow;
 import io.helenus.engine.storage.read.FileRuns;
 import io.helenus.engine.storage.read.NarrowedCursor;
@@ -25,9 +26,11 @@ import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTablePoint;
+import io.helenus.sstable.file.SSTablePrefetcher;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.PartitionBatch;
 import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -53,6 +56,9 @@ public final class ReadView implements AutoCloseable {
 
     /// Entries that a cursor on an event loop steps over, shadowed ones included.
     private static final int LOOP_STEPS_MAX = 2_048;
+
+    /// The blocks of a smaller table stay in the CPU's caches.
+    private static final int PREFETCHED_FILE_BYTES_MIN = 2 << 20;
 
     private final ReadContext context;
     private final ViewPins pins;
@@ -549,6 +555,51 @@ public final class ReadView implements AutoCloseable {
             context.noteLook(sstable);
         }
         out.addDeletion(point.deletionTimestamp(), point.deletionTime());
+    }
+
+    /// Loads what [#readRow] needs of the memtables for these partitions into the CPU's caches, and adds those that no
+    /// memtable has to [ReadContext#filePrefetcher].
+    ///
+    /// @return whether the table is large enough for that
+    public boolean prefetch(PartitionBatch batch) {
+        View from = view();
+        boolean isWorthwhile = false;
+        int inMemtables = 0;
+        for (int i = 0; i < from.memtables.length; i++) {
+            Memtable memtable = from.memtables[i].memtable();
+            if (MemtablePrefetcher.isWorthwhile(memtable, batch)) {
+                inMemtables |= context.memtablePrefetcher().prefetch(memtable, batch);
+                isWorthwhile = true;
+            }
+        }
+        if (!hasManySmallPartitions(from)) {
+            return isWorthwhile;
+        }
+        SSTablePrefetcher files = context.filePrefetcher();
+        int[] found = context.found(from.runs.count());
+        for (int i = 0; i < batch.count(); i++) {
+            if ((inMemtables & 1 << i) == 0) {
+                files.addPartition(batch.array(), batch.offset(i), batch.length(i));
+                int count =
+                        from.runs.spanning(batch.array(), batch.offset(i), batch.length(i), found);
+                for (int j = 0; j < count && from.sstables[found[j]].isOpen(); j++) {
+                    files.addFile(from.sstables[found[j]].reader());
+                }
+            }
+        }
+        return true;
+    }
+
+    /// The prefetcher finds the beginning of a partition, which helps little in a wide one. The oldest file, usually the
+    /// largest, represents the table.
+    private static boolean hasManySmallPartitions(View from) {
+        SSTable oldest = from.sstables.length == 0 ? null : from.sstables[from.sstables.length - 1];
+        if (oldest == null || !oldest.isOpen()) {
+            return false;
+        }
+        SSTableReader reader = oldest.reader();
+        return reader.fileBytes() >= PREFETCHED_FILE_BYTES_MIN
+                && reader.metadata().partitions() >= reader.metadata().blocks();
     }
 
     /// The SSTables in it, those with the newest data first.

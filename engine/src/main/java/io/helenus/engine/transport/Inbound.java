@@ -22,6 +22,10 @@ final class Inbound {
     /// So long a client may send nothing of a large request while others wait for its room.
     private static final long REST_MILLIS_MAX = 5000;
 
+    /// After prefetching did not pay, the connection does without it for a number of buffers that doubles
+    /// up to this.
+    private static final int PREFETCH_PAUSE_MAX = 64;
+
     private final Connection client;
     private final LoopState loop;
 
@@ -52,6 +56,8 @@ final class Inbound {
     /// What of that is not held yet.
     private long missingBytes;
 
+    private int prefetchPause;
+    private int prefetchPauseLeft;
     private long receivedBytes;
     private @Nullable Patience restArrives;
 
@@ -130,6 +136,7 @@ final class Inbound {
     /// Takes whole units from `[from, to)` and returns how many bytes that was.
     private int take(byte[] array, int from, int to) {
         int at = from;
+        int prefetchedTo = from;
         loop.busy = true;
         try {
             while (at < to && !client.stopped()) {
@@ -140,6 +147,7 @@ final class Inbound {
                 } else if (client.framed()) {
                     used = takeSegment(array, at, to);
                 } else {
+                    prefetchedTo = at < prefetchedTo ? prefetchedTo : prefetch(array, at, to);
                     used = takeEnvelope(array, at, to);
                 }
                 if (used == 0) {
@@ -153,6 +161,27 @@ final class Inbound {
             loop.busy = false;
         }
         return at - from;
+    }
+
+    /// Prefetches for the next envelopes.
+    ///
+    /// @return where to do that again
+    private int prefetch(byte[] array, int at, int to) {
+        if (prefetchPauseLeft > 0) {
+            prefetchPauseLeft--;
+            return to;
+        }
+        int end = Lookahead.windowEnd(array, at, to);
+        if (end == at || client.version() == 0 || client.login().isAwaited()) {
+            return to;
+        }
+        if (loop.lookahead().prefetch(client.version(), array, at, end)) {
+            prefetchPause = 0;
+            return end;
+        }
+        prefetchPauseLeft = prefetchPause;
+        prefetchPause = Math.clamp(2L * prefetchPause, 1, PREFETCH_PAUSE_MAX);
+        return to;
     }
 
     private int takeEnvelope(byte[] array, int at, int to) {
@@ -251,7 +280,9 @@ final class Inbound {
     /// Whole envelopes of a segment's payload: anything cut off is the client's mistake.
     private int takeEnvelopes(byte[] array, int from, int to) {
         int at = from;
+        int prefetchedTo = from;
         while (at < to && !client.stopped()) {
+            prefetchedTo = at < prefetchedTo ? prefetchedTo : prefetch(array, at, to);
             if (to - at < Protocol.HEADER_BYTES) {
                 throw new FramingException(
                         "a self-contained frame ends within an envelope's header");

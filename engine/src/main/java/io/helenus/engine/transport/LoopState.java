@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
 
 /// What one event loop reuses from message to message. Its loop's thread alone touches it, except
 /// for [#publish] and the counters.
@@ -52,6 +53,7 @@ final class LoopState {
     private byte[] packed = new byte[0];
     private byte[] unpacked = new byte[0];
     private final List<BoundValues> batchValues = new ArrayList<>();
+    private @Nullable Lookahead lookahead;
     private Deferred spare = new Deferred(this);
 
     /// Requests that the reader pool had no room for, in order.
@@ -90,6 +92,13 @@ final class LoopState {
             body = new ByteWriter(16 << 10);
         }
         return body.clear();
+    }
+
+    Lookahead lookahead() {
+        if (lookahead == null) {
+            lookahead = new Lookahead(shared.handler);
+        }
+        return lookahead;
     }
 
     byte[] input(int bytes) {

@@ -48,6 +48,18 @@ final class RequestDecoder {
         }
     }
 
+    /// Of the options of an EXECUTE, only its values.
+    ///
+    /// @return false if it has none, or named ones
+    static boolean readPositionalValues(BodyReader in, BoundValues values, int version) {
+        int _ = in.readShort(); // the consistency level
+        boolean arePositional = (readFlags(in, version) & (VALUES | NAMES)) == VALUES;
+        if (arePositional) {
+            readValues(in, values, false, version);
+        }
+        return arePositional;
+    }
+
     /// Of BATCH: names cannot be told for its statements' values, and it has no values of its own.
     static void readBatchOptions(BodyReader in, Request request) {
         readConsistency(in, request);

@@ -23,14 +23,14 @@ public final class BlockKey {
         return this;
     }
 
-    /// True for one call in four, without a rhythm.
-    boolean isSampled() {
+    /// True for one call in `period`, a power of two, without a rhythm.
+    boolean isSampled(int period) {
         int next = sampler;
         next ^= next << 13;
         next ^= next >>> 17;
         next ^= next << 5;
         sampler = next;
-        return (next & 3) == 0;
+        return (next & period - 1) == 0;
     }
 
     long readerId() {

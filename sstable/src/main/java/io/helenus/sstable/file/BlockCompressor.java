@@ -40,8 +40,13 @@ final class BlockCompressor implements AutoCloseable {
                     case SSTableFormat.CODEC_DEFLATE -> deflate(raw, rawLength);
                     default -> lz4(raw, rawLength);
                 };
-        isHardlySmaller = size > rawLength - rawLength / 8;
+        isHardlySmaller = isHardlySmaller(size, rawLength);
         return size <= compression.lengthMax(rawLength) ? size : -1;
+    }
+
+    /// Whether compression has saved less than an eighth.
+    static boolean isHardlySmaller(int storedLength, int rawLength) {
+        return storedLength > rawLength - rawLength / 8;
     }
 
     /// What was compressed last.

@@ -124,7 +124,7 @@ final class BlockFetcher {
         Block cached = mode == ReadMode.SCAN ? cache.peek(probe) : cache.get(probe);
         if (cached != null) {
             bytes = cached.bytes();
-            length = bytes.length;
+            length = cached.length();
             inScratch = false;
             return;
         }
@@ -136,7 +136,7 @@ final class BlockFetcher {
             read(reader, offset, fileLength, fills, scans);
         }
         if (fills) {
-            cache.put(reader.id(), offset, new Block(bytes));
+            cache.put(new Block(reader.id(), offset, bytes));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
@@ -16,7 +17,11 @@ final class BlockIterator {
     private static final int CACHE_LINE_BYTES = 64;
     private static final int PREFETCHED_BYTES_MAX = 4 << 10;
 
+    /// Up to so many hints are counted instead of searched by bisection.
+    private static final int HINTS_COUNTED_MAX = 48;
+
     final BlockView view = new BlockView();
+    private final CpuCache cpu = new CpuCache();
 
     /// The current item. Public to the package as plain fields: this is the innermost loop.
     byte[] keyArray = new byte[128];
@@ -155,6 +160,15 @@ final class BlockIterator {
 
     /// Goes to the last item whose key is not after `target`; false if there is none.
     boolean seekFloor(byte[] target, int offset, int length) {
+        return seekFloor(target, offset, length, true);
+    }
+
+    /// As [#seekFloor], but only the item's value is valid afterwards, and no step may follow.
+    boolean seekFloorValue(byte[] target, int offset, int length) {
+        return seekFloor(target, offset, length, false);
+    }
+
+    private boolean seekFloor(byte[] target, int offset, int length, boolean rebuildsKey) {
         int restart = lastRestart(target, offset, length, true);
         if (restart < 0) {
             return false;
@@ -175,7 +189,11 @@ final class BlockIterator {
                 valueLength = floorValueLength;
                 return found;
             }
-            take(at);
+            if (rebuildsKey) {
+                take(at);
+            } else {
+                passItem();
+            }
             found = true;
         }
         return found;
@@ -189,6 +207,9 @@ final class BlockIterator {
             goTo(0);
             return next();
         }
+        // Each item is found by the length of the one before, so each would be a separate wait for
+        // memory.
+        cpu.prefetch(view.bytes, view.restart(restart), view.prefetchEnd(restart));
         inForceBefore(restart);
         goTo(view.restart(restart));
         while (nextAt < view.itemsEnd) {
@@ -206,10 +227,15 @@ final class BlockIterator {
             if (code == SSTableFormat.CODE_BOUNDARY) {
                 inForceAfter(valueOffset);
             }
-            lastKeyLength = keyLength;
-            nextAt = valueOffset + valueLength;
+            passItem();
         }
         return false;
+    }
+
+    /// Goes past the item whose head was read, without rebuilding its key.
+    private void passItem() {
+        lastKeyLength = keyLength;
+        nextAt = valueOffset + valueLength;
     }
 
     /// Whether a key comes before the item that [#next] would go to; false if there is none. Stays where it is.
@@ -283,6 +309,9 @@ final class BlockIterator {
         int limit = Math.min(keyLength, length) - shared;
         int targetAt = offset + shared;
         byte[] bytes = view.bytes;
+        if (limit > 0 && bytes[at] != target[targetAt]) { // the usual case, as tokens are hashes
+            return (bytes[at] & 0xff) - (target[targetAt] & 0xff);
+        }
         int mismatch = Arrays.mismatch(bytes, at, at + limit, target, targetAt, targetAt + limit);
         if (mismatch < 0) {
             matched += limit;
@@ -296,6 +325,18 @@ final class BlockIterator {
         nextAt = restartAt;
         lastKeyLength = 0; // so that an item there that shares anything is found out
         matched = 0;
+    }
+
+    /// The restart at which a search for the first key with this prefix most likely begins.
+    int restartFor(byte[] prefix, int offset, int length) {
+        int restart = lastRestart(prefix, offset, length, true);
+        int next = restart + 1;
+        boolean beginsNext =
+                next < view.restartCount
+                        && length >= view.prefixLength + Long.BYTES
+                        && view.hint(next)
+                                == ByteWriter.getLong(prefix, offset + view.prefixLength);
+        return restart < 0 || beginsNext ? next : restart;
     }
 
     /// The last restart whose key is before `target` (or equal, if wanted), or -1.
@@ -317,6 +358,12 @@ final class BlockIterator {
         long hint = BlockView.hint(target, offset + prefixLength, length - prefixLength);
         int low = 0;
         int high = view.restartCount - 1;
+        if (high < HINTS_COUNTED_MAX) {
+            low = view.countHintsBelow(hint);
+            if (low > high || view.hint(low) != hint) {
+                return low - 1;
+            }
+        }
         while (low <= high) {
             int middle = (low + high) >>> 1;
             int order = Long.compareUnsigned(view.hint(middle), hint);

@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CpuCache;
 import org.jspecify.annotations.Nullable;
 
 /// Where things are in a block's bytes: items, then the restart table. Re-wrapped; one thread.
@@ -12,6 +13,8 @@ final class BlockView {
     static final int TAIL_BYTES = 1 + Integer.BYTES;
 
     static final int PREFIX_BYTES_MAX = 255;
+
+    static final int PREFETCH_BYTES_MAX = 20 * CpuCache.LINE_BYTES;
 
     private static final byte[] NOTHING = new byte[0];
 
@@ -75,6 +78,27 @@ final class BlockView {
     /// The hint of the key with which an interval begins.
     long hint(int index) {
         return ByteWriter.getLong(bytes, hintsAt + index * Long.BYTES);
+    }
+
+    /// How many hints are less than this one. The loads do not depend on each
+    /// other, so their cache misses overlap, and no branch is mispredicted.
+    int countHintsBelow(long hint) {
+        int count = 0;
+        for (int i = 0; i < restartCount; i++) {
+            long own = hint(i);
+            count +=
+                    (int)
+                            ((~own & hint | (~own | hint) & own - hint)
+                                    >>> 63); // the borrow of own - hint
+        }
+        return count;
+    }
+
+    /// Where a restart interval ends, or where it begins if it is too long to be prefetched.
+    int prefetchEnd(int restart) {
+        int from = restart(restart);
+        int end = restart + 1 < restartCount ? restart(restart + 1) : itemsEnd;
+        return end - from <= PREFETCH_BYTES_MAX ? end : from;
     }
 
     /// Lets the bytes go.

@@ -1,6 +1,7 @@
 package io.helenus.sstable.file;
 
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 
@@ -8,6 +9,7 @@ import java.util.Arrays;
 /// byte. Static functions over byte arrays.
 final class BloomFilter {
     private static final int PROBES_MAX = 30;
+    private static final int PROBES_PREFETCHED = 8;
 
     private BloomFilter() {}
 
@@ -56,19 +58,35 @@ final class BloomFilter {
         return length > 1 && filter[length - 1] >= 1 && filter[length - 1] <= PROBES_MAX;
     }
 
+    /// Loads the bits that [#mayContain] may test.
+    static void prefetch(byte[] filter, int length, long hash, CpuCache cpu) {
+        int probes = length > 1 ? Math.min(filter[length - 1], PROBES_PREFETCHED) : 0;
+        long size = (length - 1L) * Byte.SIZE;
+        int probe = (int) hash;
+        int loaded = 0;
+        for (int k = 0; k < probes; k++) {
+            loaded += filter[(int) (((probe & 0xffffffffL) * size) >>> 32) >>> 3];
+            probe += (int) (hash >>> 32) | 1;
+        }
+        cpu.keep(loaded);
+    }
+
     /// False only if no partition with this hash was added.
     static boolean mayContain(byte[] filter, int length, long hash) {
         int probes = filter[length - 1];
         long size = (length - 1L) * Byte.SIZE;
         int probe = (int) hash;
         int step = (int) (hash >>> 32) | 1;
+        int allSet = 1;
         for (int k = 0; k < probes; k++) {
             int bit = (int) (((probe & 0xffffffffL) * size) >>> 32);
-            if ((filter[bit >>> 3] & 1 << (bit & 7)) == 0) {
+            allSet &= filter[bit >>> 3] >> (bit & 7);
+            // Without a branch between them, the cache misses of four probes overlap.
+            if ((k & 3) == 3 && allSet == 0) {
                 return false;
             }
             probe += step;
         }
-        return true;
+        return allSet != 0;
     }
 }

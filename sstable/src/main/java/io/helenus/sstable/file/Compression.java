@@ -25,7 +25,8 @@ public final class Compression {
     public static final int LZ4_HIGH_LEVEL_MAX = 17;
 
     private static final double RATIO_MIN = 1;
-    private static final int WORTH_WHILE_BYTES = 512;
+    private static final int WORTH_WHILE_BYTES_MIN = 128;
+    private static final int WORTH_WHILE_BYTES_MAX = 512;
     private static final Compression NONE =
             new Compression(SSTableFormat.CODEC_NONE, null, 0, RATIO_MIN);
 
@@ -116,9 +117,12 @@ public final class Compression {
     }
 
     /// The most bytes that a block is allowed to have compressed; more are not worth it. At least an
-    /// eighth has to be saved, or 512 bytes.
+    /// eighth has to be saved, or a 32nd, counted as 128 to 512 bytes.
     int lengthMax(int rawLength) {
-        int worthWhile = Math.min(rawLength / 8 + 1, WORTH_WHILE_BYTES);
+        int worthWhile =
+                Math.min(
+                        rawLength / 8 + 1,
+                        Math.clamp(rawLength / 32, WORTH_WHILE_BYTES_MIN, WORTH_WHILE_BYTES_MAX));
         return Math.min(rawLength - worthWhile, (int) (rawLength / ratio));
     }
 

@@ -3,6 +3,7 @@ package io.helenus.sstable.file;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
+import org.jspecify.annotations.Nullable;
 
 /// Looks single keys up, without a cursor: bloom filter, index page, block, binary search. Kept and
 /// used for any reader; one thread; a lookup that the cache answers allocates nothing.
@@ -12,6 +13,7 @@ public final class SSTablePoint {
     private final BlockIterator root = new BlockIterator();
     private final BlockIterator page = new BlockIterator();
     private final BlockIterator data = new BlockIterator();
+    private @Nullable SSTablePrefetcher prefetcher;
     private boolean found;
     private boolean looked;
     private long deletionTimestamp = RowCursor.NO_DELETION;
@@ -25,6 +27,14 @@ public final class SSTablePoint {
     public SSTablePoint(ReadBuffer buffer) {
         fetcher = new BlockFetcher(buffer);
         dataFetcher = new BlockFetcher(buffer);
+    }
+
+    /// The prefetcher whose results [#seekExact] uses.
+    public SSTablePrefetcher prefetcher() {
+        if (prefetcher == null) {
+            prefetcher = new SSTablePrefetcher();
+        }
+        return prefetcher;
     }
 
     /// Whether the partition of a row key or bound may have anything in the file, deletions included:
@@ -54,12 +64,29 @@ public final class SSTablePoint {
         if (!reader.metadata().spans(key, offset, length)) {
             return false;
         }
+        SSTablePrefetcher.Lookup known =
+                prefetcher == null ? null : prefetcher.find(key, offset, length);
+        if (known != null && known.isExcludedFrom(reader)) {
+            return false;
+        }
+        if (known != null && known.isLocatedIn(reader)) {
+            loadBlock(reader, known.blockOffset, known.blockLength, mode);
+            data.reset(known.deletionTimestamp, known.deletionTime);
+            if (seekInBlock(
+                    key, offset, length)) { // else the partition may continue in a later block
+                return found;
+            }
+        }
+        return search(reader, key, offset, length, mode);
+    }
+
+    private boolean search(
+            SSTableReader reader, byte[] key, int offset, int length, ReadMode mode) {
         seekRoot(reader, key, offset, length, mode);
         // A deletion ends with its partition, so a page within one has its partition in the filter.
         if (!filterAdmits(reader, key, offset, mode)) {
             return false;
         }
-        looked = true;
         long pageOffset = root.childOffset;
         if (!page.view.holds(reader, pageOffset)) {
             fetcher.fetch(reader, pageOffset, root.childLength, mode);
@@ -68,20 +95,31 @@ public final class SSTablePoint {
         page.reset(RowCursor.NO_DELETION, 0);
         seekFloor(page, key, offset, length);
         page.readPageEntry();
-        long blockOffset = page.childOffset;
+        loadBlock(reader, page.childOffset, page.childLength, mode);
+        data.reset(page.childTimestamp, page.childTime);
+        boolean _ = seekInBlock(key, offset, length);
+        return found;
+    }
+
+    private void loadBlock(SSTableReader reader, long blockOffset, int blockLength, ReadMode mode) {
+        looked = true;
         if (!data.view.holds(reader, blockOffset)) {
             data.view.clear(); // its bytes may be the buffer that the fetch overwrites
-            dataFetcher.fetchBriefly(reader, blockOffset, page.childLength, mode);
+            dataFetcher.fetchBriefly(reader, blockOffset, blockLength, mode);
             data.view.wrap(reader, blockOffset, dataFetcher.bytes(), dataFetcher.length());
         }
-        data.reset(page.childTimestamp, page.childTime);
+    }
+
+    /// @return false if all items of the block are before the key
+    private boolean seekInBlock(byte[] key, int offset, int length) {
+        boolean hasCeiling = data.seekCeiling(key, offset, length);
         found =
-                data.seekCeiling(key, offset, length)
+                hasCeiling
                         && data.code != SSTableFormat.CODE_BOUNDARY
                         && data.compareKey(key, offset, length) == 0;
         deletionTimestamp = data.inForceTimestamp;
         deletionTime = data.inForceTime;
-        return found;
+        return hasCeiling;
     }
 
     /// A scan's blocks lie in one buffer that the next overwrites; here several are kept.
@@ -102,8 +140,8 @@ public final class SSTablePoint {
     }
 
     /// The first separator is empty, so there is a floor to every key.
-    private static void seekFloor(BlockIterator index, byte[] key, int offset, int length) {
-        if (!index.seekFloor(key, offset, length)) {
+    static void seekFloor(BlockIterator index, byte[] key, int offset, int length) {
+        if (!index.seekFloorValue(key, offset, length)) {
             throw index.view.corrupt(0);
         }
     }

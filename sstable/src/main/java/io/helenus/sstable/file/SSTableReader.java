@@ -217,6 +217,11 @@ public final class SSTableReader implements AutoCloseable {
         return loaded;
     }
 
+    /// Null until a search has read it.
+    byte @Nullable [] loadedRoot() {
+        return root;
+    }
+
     long id() {
         return id;
     }

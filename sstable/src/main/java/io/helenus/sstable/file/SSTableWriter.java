@@ -14,6 +14,12 @@ import java.util.zip.CRC32C;
 /// Takes the file over and closes it. After any exception only [#abort] makes sense; removing the
 /// file, and publishing a finished one, is the caller's business.
 public final class SSTableWriter implements AutoCloseable {
+    private static final int SMALL_BLOCK_BYTES_MIN = 4 << 10;
+    private static final int SMALL_BLOCK_PARTITIONS_MIN = 16;
+
+    /// After so many small blocks, one of full size shows whether the data has changed.
+    private static final int SMALL_BLOCKS_PER_PROBE = 256;
+
     private final BlockFile file;
     private final SSTableOptions options;
     private byte[] schemaHeader;
@@ -43,6 +49,11 @@ public final class SSTableWriter implements AutoCloseable {
     private long[] hashes = new long[256];
 
     private int hashCount;
+
+    /// Partitions that begin in the block being filled.
+    private int blockPartitions;
+
+    private int smallBlocksLeft;
 
     private long rawBytes;
     private long blocks;
@@ -401,7 +412,7 @@ public final class SSTableWriter implements AutoCloseable {
         int bytes = keyLength - shared + valueLength + 4;
         if (block.isEmpty()) {
             beginBlock(key, keyOffset, 0);
-        } else if (block.size() + bytes > options.blockBytes()) {
+        } else if (block.size() + bytes > blockBytesMax()) {
             flushBlock();
             flushPageIfFull();
             beginBlock(key, keyOffset, shared + 1);
@@ -409,6 +420,7 @@ public final class SSTableWriter implements AutoCloseable {
         if (beginsPartition || hashCount == 0) {
             addHash(BloomFilter.hash(key, keyOffset));
         }
+        blockPartitions += beginsPartition ? 1 : 0;
         block.add(code, shared, key, keyOffset, keyLength, value, valueOffset, valueLength);
         if (lastKey.length < keyLength) {
             lastKey = Arrays.copyOf(lastKey, Math.max(keyLength, 2 * lastKey.length));
@@ -465,7 +477,23 @@ public final class SSTableWriter implements AutoCloseable {
     private void flushBlock() throws IOException {
         ByteWriter raw = block.finish();
         indexBlock(out.writeCompressed(raw), raw.length());
+        if (smallBlocksLeft > 0) {
+            smallBlocksLeft--;
+        } else if (blockPartitions >= SMALL_BLOCK_PARTITIONS_MIN
+                && BlockCompressor.isHardlySmaller(out.lastLength(), raw.length())) {
+            smallBlocksLeft = SMALL_BLOCKS_PER_PROBE;
+        }
+        blockPartitions = 0;
         block.clear();
+    }
+
+    /// A read that misses the cache reads, checks and decompresses a whole block. Large blocks pay for that by compressing
+    /// better or by holding the rows of a slice; small partitions that hardly compress get neither benefit.
+    private int blockBytesMax() {
+        int full = options.blockBytes();
+        return smallBlocksLeft == 0
+                ? full
+                : Math.max(full / 4, Math.min(full, SMALL_BLOCK_BYTES_MIN));
     }
 
     /// Adds the block that was written last to the index page.

@@ -92,6 +92,9 @@
 /// that page. "No deletion" is encoded as timestamp `Long.MIN_VALUE` and time 0. A range deletion ends with its
 /// partition.
 ///
+/// Readers accept blocks of any size. The writer closes data blocks at a quarter of the configured size, but at no less than
+/// 4 KiB, while they hold many partitions and compression saves less than an eighth.
+///
 /// # Bloom filter
 ///
 /// The filter is a block directly before its index page, and covers the partitions in that page's blocks; its

@@ -3,31 +3,32 @@ package io.helenus.sstable.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BlockCacheTest {
     private final BlockCache cache = new BlockCache(100_000, Runnable::run);
     private final BlockKey probe = new BlockKey();
 
-    private static Block block(int bytes) {
-        return new Block(new byte[bytes]);
+    private static Block block(long readerId, long offset, int bytes) {
+        return new Block(readerId, offset, new byte[bytes]);
     }
 
     @Test
     void aBlockIsFoundByReaderAndOffset() {
-        Block block = block(10);
-        cache.put(1, 4096, block);
+        Block block = block(1, 4096, 10);
+        cache.put(block);
         assertThat(cache.get(probe.set(1, 4096))).isSameAs(block);
         assertThat(cache.get(probe.set(2, 4096))).isNull();
         assertThat(cache.get(probe.set(1, 4097))).isNull();
-        cache.put(1, 4096, block(10)); // too late
+        cache.put(block(1, 4096, 10)); // too late
         assertThat(cache.get(probe.set(1, 4096))).isSameAs(block);
     }
 
     @Test
     void weightCountsBytesAndBookkeepingAndIsBounded() {
         for (int i = 0; i < 1_000; i++) {
-            cache.put(1, i, block(1_000));
+            cache.put(block(1, i, 1_000));
         }
         cache.cleanUp();
         BlockCache.Statistics statistics = cache.statistics();
@@ -44,11 +45,12 @@ class BlockCacheTest {
     void aFullCacheAdmitsWhatIsMissedAgain() {
         assertThat(cache.admits(probe.set(1, 7))).isTrue();
         for (int i = 0; i < 1_000; i++) {
-            cache.put(1, i, block(1_000));
+            cache.put(block(1, i, 1_000));
         }
         cache.cleanUp();
         assertThat(cache.admits(probe.set(1, 5_000))).isFalse();
-        assertThat(cache.admits(probe.set(1, 5_000))).isTrue();
+        assertThat(IntStream.range(0, 800).filter(_ -> cache.admits(probe.set(1, 5_000))).count())
+                .isBetween(50L, 200L);
         cache.resize(10_000_000); // there is room again
         assertThat(cache.admits(probe.set(1, 6_000))).isTrue();
     }
@@ -59,8 +61,8 @@ class BlockCacheTest {
         long second = cache.nextReaderId();
         assertThat(second).isNotEqualTo(first);
         for (int i = 0; i < 10; i++) {
-            cache.put(first, i, block(10));
-            cache.put(second, i, block(10));
+            cache.put(block(first, i, 10));
+            cache.put(block(second, i, 10));
         }
         cache.invalidate(first);
         assertThat(cache.statistics().blocks()).isEqualTo(10);
@@ -73,11 +75,11 @@ class BlockCacheTest {
         BlockCache larger = new BlockCache(10_000_000, Runnable::run);
         int hot = 500;
         for (int i = 0; i < hot; i++) {
-            larger.put(1, i, block(1_000));
+            larger.put(block(1, i, 1_000));
         }
         for (int i = 0; i < 100_000; i++) {
             larger.get(probe.set(1, i % hot)); // still wanted, but no more than what passes by
-            larger.put(2, i, block(1_000));
+            larger.put(block(2, i, 1_000));
         }
         larger.cleanUp();
         int kept = 0;
@@ -91,8 +93,27 @@ class BlockCacheTest {
     }
 
     @Test
+    void blocksThatWereHitAreGoneAfterEvictionAndInvalidation() {
+        for (int i = 0; i < 50; i++) {
+            cache.put(block(1 + i % 2, i, 1_000));
+        }
+        assertThat(countHits(50)).isEqualTo(50);
+        cache.invalidate(1);
+        assertThat(countHits(50)).isEqualTo(25);
+        cache.resize(0);
+        cache.cleanUp();
+        assertThat(countHits(50)).isZero();
+    }
+
+    private long countHits(int blocks) {
+        return IntStream.range(0, blocks)
+                .filter(i -> cache.get(probe.set(1 + i % 2, i)) != null)
+                .count();
+    }
+
+    @Test
     void peeksLeaveNoTrace() {
-        cache.put(1, 1, block(10));
+        cache.put(block(1, 1, 10));
         assertThat(cache.peek(probe.set(1, 1))).isNotNull();
         assertThat(cache.peek(probe.set(1, 2))).isNull();
         assertThat(cache.statistics().hits()).isZero();
@@ -106,7 +127,7 @@ class BlockCacheTest {
     @Test
     void aCacheOfNoBytesHoldsNothing() {
         BlockCache none = new BlockCache(0, Runnable::run);
-        none.put(1, 1, block(10));
+        none.put(block(1, 1, 10));
         none.cleanUp();
         assertThat(none.statistics().blocks()).isZero();
         assertThatThrownBy(() -> new BlockCache(-1, Runnable::run))

@@ -2,12 +2,17 @@ package io.helenus.sstable.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.Items.Bytes;
 import io.helenus.sstable.file.Items.Item;
 import io.helenus.sstable.file.Items.Range;
+import io.helenus.sstable.model.PartitionBatch;
 import io.helenus.sstable.model.RowCursor.Kind;
+import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
@@ -128,6 +133,49 @@ class SSTableCursorPropertyTest {
             assertThat(deletion(point)).isEqualTo(Items.inForceAt(items, bound));
         }
         reader.close();
+    }
+
+    /// Each partition is searched in three files, of which it is usually in one.
+    @Property(tries = 200, seed = "1")
+    void prefetchingDoesNotChangeWhatPointsFind(@ForAll long seed) throws IOException {
+        Random random = new Random(seed);
+        BlockCache cache = Items.cache();
+        List<SSTableReader> readers = new ArrayList<>();
+        List<byte[]> keys = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            List<Item> items = Items.random(random, 20, 15);
+            MemoryFiles files = new MemoryFiles();
+            Items.write(files, items, Items.randomOptions(random));
+            readers.add(SSTableReader.open(files, Items.PATH, cache));
+            items.forEach(item -> keys.add(item.key().array()));
+        }
+        Collections.shuffle(keys, random);
+        SSTablePoint plain = new SSTablePoint();
+        SSTablePoint prefetched = new SSTablePoint();
+        SSTablePrefetcher prefetcher = prefetched.prefetcher();
+        for (int from = 0; from < keys.size(); from += PartitionBatch.CAPACITY) {
+            List<byte[]> batch =
+                    keys.subList(from, Math.min(keys.size(), from + PartitionBatch.CAPACITY));
+            prefetcher.clear();
+            for (byte[] key : batch) {
+                prefetcher.addPartition(key, 0, RowKeys.partitionLength(key, 0));
+                readers.forEach(prefetcher::addFile);
+            }
+            prefetcher.run();
+            for (byte[] key : batch) {
+                for (SSTableReader reader : readers) {
+                    assertThat(lookUp(prefetched, reader, key))
+                            .isEqualTo(lookUp(plain, reader, key));
+                }
+            }
+        }
+        readers.forEach(SSTableReader::close);
+    }
+
+    private static List<Object> lookUp(SSTablePoint point, SSTableReader reader, byte[] key) {
+        return point.seekExact(reader, key, 0, key.length, ReadMode.FILL)
+                ? List.of(point.kind(), value(point), deletion(point))
+                : List.of(deletion(point));
     }
 
     private static Items.Deletion deletion(SSTablePoint point) {

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntUnaryOperator;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
@@ -61,6 +62,32 @@ class SSTableWriterTest {
                         .hasMessageContaining("FAILED");
             }
         }
+    }
+
+    @Test
+    void blocksAreSmallOnlyForSmallPartitionsThatHardlyCompress() throws IOException {
+        Random random = new Random(1);
+        IntUnaryOperator noise = _ -> ' ' + random.nextInt(90);
+
+        assertThat(meanBlockBytes(1, noise)).isBetween(3_500L, 4_500L);
+        assertThat(meanBlockBytes(1, _ -> 'a')).isGreaterThan(15_000);
+        assertThat(meanBlockBytes(100, noise)).isGreaterThan(15_000);
+    }
+
+    private static long meanBlockBytes(int rowsPerPartition, IntUnaryOperator character)
+            throws IOException {
+        int valueBytes = 500;
+        List<Item> items = new ArrayList<>();
+        for (int i = 0; i < 2_000; i++) {
+            StringBuilder text = new StringBuilder();
+            for (int at = 0; at < valueBytes; at++) {
+                text.append((char) character.applyAsInt(at));
+            }
+            byte[] partition = Items.partition(i / rowsPerPartition, "k");
+            items.add(Items.row(partition, "40%04x38".formatted(i), 1, text.toString()));
+        }
+        SSTableMetadata written = Items.write(new MemoryFiles(), items, SSTableOptions.defaults());
+        return written.rawBytes() / written.blocks();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.helenus.engine.index.IndexSearch;
 import io.helenus.engine.index.PlaceList;
 import io.helenus.engine.index.Places;
 import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.IncrementResolver;
 import io.helenus.engine.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.storage.ReadContext;
@@ -16,6 +17,7 @@ import io.helenus.engine.storage.RowResult;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.PartitionBatch;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +107,24 @@ public final class ReadExecutor implements AutoCloseable {
             }
             case SCAN -> replicas.areAllHere();
         };
+    }
+
+    /// Begins a round of [#prefetch] calls, for at most [PartitionBatch#CAPACITY] partitions in all.
+    public void beginPrefetch() {
+        context.filePrefetcher().clear();
+    }
+
+    /// Prepares this node's data for the row reads that this thread performs next.
+    ///
+    /// @return whether the table is large enough for that to pay
+    public boolean prefetch(ReplicatedTable table, PartitionBatch batch) {
+        try (ReadView view = table.store().read(context)) {
+            return view.prefetch(batch);
+        }
+    }
+
+    public void endPrefetch() {
+        context.filePrefetcher().run();
     }
 
     /// How many files have been looked into.

@@ -539,7 +539,7 @@ public final class TableFlusher {
             }
             RowCursor[] sources = new RowCursor[memtables.size()];
             for (int i = 0; i < sources.length; i++) {
-                MemtableCursor cursor = new MemtableCursor(engine.readers());
+                MemtableCursor cursor = new MemtableCursor(engine.readers()).prefetching();
                 cursors.add(cursor);
                 byte[] start = {};
                 sources[i] =

@@ -69,10 +69,17 @@ public final class MemtableCursor implements RowCursor {
     private int afterDeletionTime;
 
     private byte[] skipKey = NOTHING;
+    private boolean prefetches;
 
     public MemtableCursor(MemtableReaders readers) {
         this.readers = readers;
         pin = readers.register();
+    }
+
+    /// Makes this cursor load each stripe into the CPU's caches as it enters it. For reading all of a memtable at rest.
+    public MemtableCursor prefetching() {
+        prefetches = true;
+        return this;
     }
 
     /// Gives up its pin for good.
@@ -184,6 +191,9 @@ public final class MemtableCursor implements RowCursor {
             sequence = stripe == null ? 0 : pin.pin(stripe);
         }
         memory = stripe == null ? null : stripe.memory();
+        if (prefetches && memory != null) {
+            memory.prefetch();
+        }
     }
 
     private StripeMemory memory() {

@@ -1,5 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
+import java.util.Arrays;
+
 /// The entries of a partition that has more than one: a skip list with links in both directions, in
 /// the words of a [StripeMemory]. The stripe's holder alone changes it and removes nothing. Readers
 /// take no lock: a reader's sequence was published after everything that it may see had been linked,
@@ -29,6 +31,9 @@ final class RowList {
 
     private final StripeMemory memory;
     private final int[] path = new int[LEVELS_MAX]; // the holder's
+
+    /// The holder's: whether the last node went to the front of its list, as in a time series in descending order.
+    private boolean prepends;
 
     RowList(StripeMemory memory) {
         this.memory = memory;
@@ -168,6 +173,10 @@ final class RowList {
 
     private int locate(int list, byte[] key, int offset, int length) {
         int levels = memory.word(list);
+        if (prepends && memory.comparePosition(first(list), key, offset, length) > 0) {
+            Arrays.fill(path, 0, levels, list);
+            return 0;
+        }
         int capacity = memory.word(list + CAPACITY);
         int end = memory.word(last(list, capacity, 0));
         int atEnd = memory.comparePosition(end, key, offset, length);
@@ -207,7 +216,8 @@ final class RowList {
             path[i] = list;
         }
         int after = memory.word(linkWord(list, path[0], 0));
-        memory.setWord(node + PREVIOUS, path[0] == list ? 0 : path[0]);
+        prepends = path[0] == list;
+        memory.setWord(node + PREVIOUS, prepends ? 0 : path[0]);
         for (int i = 0; i <= level; i++) {
             int next = memory.word(linkWord(list, path[i], i));
             memory.setWord(linkWord(list, node, i), next);

@@ -19,7 +19,7 @@ final class Stripe {
     private static final VarHandle BUSY;
     private static final VarHandle QUEUE;
     private static final VarHandle DIRECTORY;
-    private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(int[].class);
+    private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(long[].class);
     private static final VarHandle DELETIONS = MethodHandles.arrayElementVarHandle(Version[].class);
 
     static {
@@ -28,13 +28,17 @@ final class Stripe {
             PUBLISHED = lookup.findVarHandle(Stripe.class, "published", long.class);
             BUSY = lookup.findVarHandle(Stripe.class, "busy", int.class);
             QUEUE = lookup.findVarHandle(Stripe.class, "queue", Queued.class);
-            DIRECTORY = lookup.findVarHandle(Stripe.class, "directory", int[].class);
+            DIRECTORY = lookup.findVarHandle(Stripe.class, "directory", long[].class);
         } catch (ReflectiveOperationException e) {
             throw new ExceptionInInitializerError(e);
         }
     }
 
     private static final int DIRECTORY_SLOTS_MIN = 8;
+
+    /// In the marks of a slot: it has more than one partition.
+    private static final int SEVERAL = 1 << 31;
+
     private static final int SUPERSEDED_BYTES_MAX = 32 << 10;
     private static final int[] NONE = {};
     private static final int REPORTED_STEP_BYTES = 4 << 10;
@@ -64,7 +68,11 @@ final class Stripe {
 
     // Set with release by the holder, read by anyone.
     private long published;
-    private int[] directory = new int[DIRECTORY_SLOTS_MIN];
+
+    /// The low half of a slot is its first partition. The high half has its *marks*: [#SEVERAL], and one bit for each
+    /// 31st of the slot's tokens in which it has a partition. They let most reads of absent partitions, and most
+    /// insertions, do without the cache misses for partition records.
+    private long[] directory = new long[DIRECTORY_SLOTS_MIN];
 
     /// Range deletions by their numbers; a partition knows its own. Number 0 is nobody's.
     private @Nullable Version<RangeDeletions>[] deletions = versions(0);
@@ -100,7 +108,7 @@ final class Stripe {
         memory = new StripeMemory(memtable.pool());
         lists = new RowList(memory);
         postings = memtable.indexes().isEmpty() ? null : new StripePostings(memtable, memory);
-        objectBytes = STRIPE_BYTES + 4L * DIRECTORY_SLOTS_MIN;
+        objectBytes = STRIPE_BYTES + (long) Long.BYTES * DIRECTORY_SLOTS_MIN;
     }
 
     @SuppressWarnings({"unchecked", "rawtypes"}) // there are no arrays of generic types
@@ -488,31 +496,35 @@ final class Stripe {
     private int findOrInsert(byte[] key, int offset, int length) {
         long token = ByteWriter.getLong(key, offset);
         int bucket = bucketOf(token, directory.length);
+        int mark = markOf(token, directory.length);
+        long slot = directory[bucket];
+        int marks = marks(slot);
         int before = 0;
-        int partition = directory[bucket];
-        while (partition != 0) {
-            int order = memory.comparePartition(partition, token, key, offset, length);
-            if (order == 0) {
-                return partition;
+        int after = (int) slot;
+        if (after == 0) {
+            after = firstFrom(directory, bucket + 1);
+        } else if ((marks & SEVERAL) == 0 && mark > marks) {
+            before = after;
+            after = firstFrom(directory, bucket + 1);
+        } else if (mark >= Integer.lowestOneBit(marks)) {
+            while (after != 0) {
+                int order = memory.comparePartition(after, token, key, offset, length);
+                if (order == 0) {
+                    return after;
+                }
+                if (order > 0) {
+                    break;
+                }
+                before = after;
+                after = memory.next(after);
             }
-            if (order > 0) {
-                break;
-            }
-            before = partition;
-            partition = memory.next(partition);
         }
-        boolean isFirst = before == 0;
-        if (isFirst) {
-            before = lastInBucketsBelow(bucket);
-        }
-        int after = before == 0 ? first() : memory.next(before);
         int added = memory.newPartition(key, offset, length, after);
-        if (before != 0) {
-            memory.setNext(before, added);
+        int previous = before == 0 ? lastInBucketsBelow(bucket) : before;
+        if (previous != 0) {
+            memory.setNext(previous, added);
         }
-        if (isFirst) {
-            SLOT.setRelease(directory, bucket, added);
-        }
+        SLOT.setRelease(directory, bucket, with(slot, mark, before == 0 ? added : (int) slot));
         if (++partitions > directory.length) {
             growDirectory();
         }
@@ -520,17 +532,32 @@ final class Stripe {
     }
 
     private void growDirectory() {
-        int[] grown = new int[2 * directory.length];
-        int last = -1;
+        long[] grown = new long[2 * directory.length];
+        memory.prefetchWords();
         for (int p = first(); p != 0; p = memory.next(p)) {
-            int bucket = bucketOf(memory.token(p), grown.length);
-            if (bucket != last) {
-                grown[bucket] = p;
-                last = bucket;
-            }
+            long token = memory.token(p);
+            int bucket = bucketOf(token, grown.length);
+            long slot = grown[bucket];
+            grown[bucket] = with(slot, markOf(token, grown.length), slot == 0 ? p : (int) slot);
         }
-        objectBytes += 4L * directory.length;
+        objectBytes += (long) Long.BYTES * directory.length;
         DIRECTORY.setRelease(this, grown);
+    }
+
+    /// A slot with one more partition.
+    private static long with(long slot, int mark, int first) {
+        int marks = slot == 0 ? mark : marks(slot) | mark | SEVERAL;
+        return (long) marks << Integer.SIZE | Integer.toUnsignedLong(first);
+    }
+
+    private static int marks(long slot) {
+        return (int) (slot >>> Integer.SIZE);
+    }
+
+    /// Within a slot, a greater mark means a greater token.
+    private int markOf(long token, int slots) {
+        long rest = token << stripeBits + Integer.numberOfTrailingZeros(slots) >>> Integer.SIZE;
+        return 1 << (int) (rest * (Integer.SIZE - 1) >>> Integer.SIZE);
     }
 
     /// Tokens are uniform, so the bits below the stripe's spread them evenly.
@@ -538,12 +565,12 @@ final class Stripe {
         return (int) (token << stripeBits >>> Long.numberOfLeadingZeros(slots) + 1);
     }
 
-    private int[] directory() {
-        return (int[]) DIRECTORY.getAcquire(this);
+    private long[] directory() {
+        return (long[]) DIRECTORY.getAcquire(this);
     }
 
-    private static int slot(int[] directory, int bucket) {
-        return (int) SLOT.getAcquire(directory, bucket);
+    private static long slot(long[] directory, int bucket) {
+        return (long) SLOT.getAcquire(directory, bucket);
     }
 
     /// The first partition, or 0.
@@ -551,9 +578,9 @@ final class Stripe {
         return firstFrom(directory(), 0);
     }
 
-    private static int firstFrom(int[] slots, int from) {
+    private static int firstFrom(long[] slots, int from) {
         for (int i = from; i < slots.length; i++) {
-            int partition = slot(slots, i);
+            int partition = (int) slot(slots, i);
             if (partition != 0) {
                 return partition;
             }
@@ -562,11 +589,12 @@ final class Stripe {
     }
 
     private int lastInBucketsBelow(int bucket) {
-        int[] slots = directory();
+        long[] slots = directory();
         for (int i = bucket - 1; i >= 0; i--) {
-            int partition = slot(slots, i);
+            long slot = slot(slots, i);
+            int partition = (int) slot;
             if (partition != 0) {
-                int next = memory.next(partition);
+                int next = (marks(slot) & SEVERAL) == 0 ? 0 : memory.next(partition);
                 while (next != 0 && bucketOf(memory.token(next), slots.length) == i) {
                     partition = next;
                     next = memory.next(partition);
@@ -582,8 +610,7 @@ final class Stripe {
     /// @param length of the key's part before the position
     int find(byte[] key, int offset, int length) {
         long token = ByteWriter.getLong(key, offset);
-        int[] slots = directory();
-        int partition = slot(slots, bucketOf(token, slots.length));
+        int partition = firstCandidate(token);
         while (partition != 0) {
             int order = memory.comparePartition(partition, token, key, offset, length);
             if (order >= 0) {
@@ -594,9 +621,16 @@ final class Stripe {
         return 0;
     }
 
+    /// Where the search for a token begins; 0 if no partition has that token.
+    int firstCandidate(long token) {
+        long[] slots = directory();
+        long slot = slot(slots, bucketOf(token, slots.length));
+        return (marks(slot) & markOf(token, slots.length)) == 0 ? 0 : (int) slot;
+    }
+
     /// The first partition with keys at or after a key of any form, or 0.
     int firstNotBefore(byte[] key, int offset, int length) {
-        int[] slots = directory();
+        long[] slots = directory();
         int bucket = bucketOf(paddedToken(key, offset, length), slots.length);
         int partition = firstFrom(slots, bucket);
         while (partition != 0 && memory.endsBefore(partition, key, offset, length)) {
@@ -607,9 +641,9 @@ final class Stripe {
 
     /// The last partition with keys before a key of any form, or 0.
     int lastBefore(byte[] key, int offset, int length) {
-        int[] slots = directory();
+        long[] slots = directory();
         int bucket = bucketOf(paddedToken(key, offset, length), slots.length);
-        int partition = slot(slots, bucket);
+        int partition = (int) slot(slots, bucket);
         int before = 0;
         while (partition != 0 && memory.startsBefore(partition, key, offset, length)) {
             before = partition;
@@ -623,19 +657,32 @@ final class Stripe {
         return lastInBucketsBelow(directory().length);
     }
 
+    // ---- Prefetching
+
+    int directorySlots() {
+        return directory().length;
+    }
+
+    /// The slot of a token, only to prefetch it.
+    int loadSlot(long token) {
+        long[] slots = directory();
+        return (int) slot(slots, bucketOf(token, slots.length));
+    }
+
     // ---- Reading one row
 
     /// Copies what there is: versions are given back and used again once nobody has a pin for them.
     void readRow(byte[] key, int offset, int length, MemtableRow out, StripePin pin) {
         out.clear();
         int prefixLength = RowKeys.partitionLength(key, offset);
+        int partition =
+                find(key, offset, prefixLength); // needs no pin: partitions are never removed
+        if (partition == 0) {
+            return;
+        }
         long sequence = pin.pin(this);
         try {
-            int partition = find(key, offset, prefixLength);
-            if (partition != 0) {
-                int position = offset + prefixLength;
-                readRow(partition, key, position, length - prefixLength, sequence, out);
-            }
+            readRow(partition, key, offset + prefixLength, length - prefixLength, sequence, out);
         } finally {
             pin.unpin();
         }

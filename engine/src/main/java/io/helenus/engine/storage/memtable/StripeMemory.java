@@ -1,6 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.RowKeys;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -68,6 +69,9 @@ final class StripeMemory {
     private static final int LARGE_STEP_BITS = 9;
     private static final int CLASSES = SMALL_CLASSES + 1 + (BLOCK_BYTES_MAX >> LARGE_STEP_BITS);
 
+    /// More would not stay in the CPU's caches until it is used.
+    private static final int PREFETCH_BYTES_MAX = 8 << 20;
+
     private static final VarHandle WORD = MethodHandles.arrayElementVarHandle(int[].class);
 
     private final ChunkPool pool;
@@ -112,6 +116,41 @@ final class StripeMemory {
         }
         for (byte[] chunk : freeBlocks) {
             pool.giveBack(chunk);
+        }
+    }
+
+    /// Loads all records and blocks into the CPU's caches. They lie in the order of their writes, so a walk in key order
+    /// would wait for memory several times per row; reading them in sequence costs far less. For a stripe at rest.
+    void prefetch() {
+        if (bytes > PREFETCH_BYTES_MAX) {
+            return;
+        }
+        CpuCache cpu = new CpuCache();
+        for (int i = 0; i < blockChunks; i++) {
+            cpu.prefetch(blocks[i], 0, blocks[i].length);
+        }
+        prefetchWords();
+    }
+
+    /// The same for the records alone. For the holder, or a stripe at rest.
+    void prefetchWords() {
+        if ((long) wordChunks * ChunkPool.CHUNK_BYTES > PREFETCH_BYTES_MAX) {
+            return;
+        }
+        CpuCache cpu = new CpuCache();
+        for (int i = 0; i < wordChunks; i++) {
+            cpu.prefetch(words[i]);
+        }
+    }
+
+    /// Loads a partition's key and, if it has only one entry, the beginning of its newest version. Any thread.
+    void prefetchContent(int partition, CpuCache cpu) {
+        int prefix = word(partition + PREFIX);
+        cpu.prefetch(chunk(prefix), offset(prefix), offset(prefix) + CpuCache.LINE_BYTES);
+        if (rows(partition) == ROWS_ONE) {
+            int version = head(onlyEntry(partition));
+            cpu.prefetch(
+                    chunk(version), offset(version), offset(version) + 2 * CpuCache.LINE_BYTES + 1);
         }
     }
 
