@@ -20,14 +20,14 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 tables='
 target-single       14  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,uncached --warmup 6 --max-warmup 35 --seconds 10 --flushes 1 --tail-seconds 45 --peer PEER --results RESULTS
 target-projection    2  projection.py --rounds 15
-target-first-minute  3  first-minute.sh
+target-first-minute  3  first-minute.sh --results RESULTS
 target-replicated    6  replicated.sh --rate 0 --warmup 5 --max-warmup 25 --seconds 6 --peer PEER --results RESULTS
 single              30  compare.sh --rounds 1 --only write,read,scan,timeseries,latest20,counter,lwt --warmup 10 --peer PEER --results RESULTS
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
 tls                  6  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          17  replicated.sh --warmup 10 --seconds 10 --peer PEER --results RESULTS
 latency             16  latency.sh --peer PEER --results RESULTS
-first-minute         3  first-minute.sh
+first-minute         3  first-minute.sh --results RESULTS
 projection           3  projection.py
 growth-rows         20  growth/rows.sh --results RESULTS
 growth-nodes        15  growth/nodes.sh --results RESULTS
