@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -263,18 +262,21 @@ public final class DirectoryStore implements ObjectStore {
                         "delete",
                         key,
                         () -> {
-                            Path each = path(key);
-                            try {
-                                for (;
-                                        each != null && !each.equals(root);
-                                        each = each.getParent()) {
-                                    Files.deleteIfExists(each);
-                                }
-                                return true;
-                            } catch (DirectoryNotEmptyException _) {
-                                return true;
-                            }
+                            boolean existed = Files.deleteIfExists(path(key));
+                            deleteEmptyParents(path(key));
+                            return existed;
                         });
+    }
+
+    /// A symbolic link to a directory stays: deleting it would succeed, and hide all objects below it.
+    private void deleteEmptyParents(Path file) {
+        Path folder = file.getParent();
+        while (folder != null
+                && !folder.equals(root)
+                && !Files.isSymbolicLink(folder)
+                && folder.toFile().delete()) {
+            folder = folder.getParent();
+        }
     }
 
     @Override

@@ -44,4 +44,17 @@ final class DirectoryStoreTest extends ObjectStoreContract {
                 .hasMessageContaining("Cannot write file://");
         assertThatThrownBy(() -> store.get("a")).isExactlyInstanceOf(ObjectStoreException.class);
     }
+
+    @Test
+    void aDeletionKeepsAFolderThatIsASymbolicLink() throws IOException {
+        Files.createSymbolicLink(
+                Files.createDirectory(directory.resolve("store")).resolve("sstables"),
+                Files.createDirectory(directory.resolve("larger disk")));
+        store.put("sstables/a", bytes(1));
+        store.put("sstables/b", bytes(1));
+
+        store.delete("sstables/a");
+
+        assertThat(store.list("")).extracting(ObjectInfo::key).containsExactly("sstables/b");
+    }
 }
