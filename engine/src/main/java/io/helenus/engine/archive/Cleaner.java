@@ -50,6 +50,9 @@ final class Cleaner {
                 Stream.of(uploaded, timeline.catalog())
                         .flatMap(catalog -> catalog.events(FileSet.class))
                         .toList();
+        // First, so that an object of another node that cannot be read does not stop the expiry.
+        timeline.edit(events -> Retention.expire(events, horizon));
+        cleanedAt = now;
         Set<String> kept =
                 needed.stream().map(timeline.id()::reference).collect(Collectors.toSet());
         release(references.stream().filter(name -> !kept.contains(name)).toList());
@@ -59,8 +62,6 @@ final class Cleaner {
             var _ = objects.collectGarbage();
             hasGarbage = false;
         }
-        timeline.edit(events -> Retention.expire(events, horizon));
-        cleanedAt = now;
     }
 
     private void release(List<String> references) throws IOException {
@@ -99,7 +100,12 @@ final class Cleaner {
     }
 
     private long endOf(TimelineId timeline) throws IOException {
-        Head head = store.head(timeline).orElse(null);
+        Head head;
+        try {
+            head = store.head(timeline).orElse(null);
+        } catch (IOException _) {
+            head = null; // it is damaged, or only a removed node had its key
+        }
         return head == null ? store.lastWritten(timeline) : head.through();
     }
 }

@@ -20,6 +20,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -251,6 +253,30 @@ class ArchiveTest {
         assertThatThrownBy(() -> resolve(start)).isInstanceOf(NotRestorableException.class);
         assertThat(filesBelow(store().resolve("sstables"))).hasSizeBetween(2, 4);
         assertThat(chunks()).hasSizeBetween(2, 4);
+    }
+
+    @Test
+    void unreadableObjectsOfOthersDoNotStopTheExpiry() throws Exception {
+        settings.put("archive_retention", "1d");
+        startWithTable();
+        insert(1);
+        Instant start = tick();
+        archiveNow();
+        String removedNode = "archive/%s/%s/%2$s".formatted(archived().cluster(), new UUID(1, 1));
+        Path head = Files.createDirectories(store().resolve(removedNode)).resolve("head");
+        Files.setLastModifiedTime(Files.writeString(head, "damaged"), FileTime.fromMillis(0));
+        Path references = Files.createDirectories(store().resolve("references/backups"));
+        Files.writeString(references.resolve("other"), "damaged");
+        for (int day = 0; day < 5; day++) {
+            execute("TRUNCATE ks.t");
+            insert(day);
+            now = now.plus(Duration.ofDays(1));
+            archiver().maintain().exceptionally(_ -> null).join(); // garbage collection fails
+            archiveNow();
+        }
+
+        assertThat(head).doesNotExist();
+        assertThat(archived().windows().getFirst().from()).isAfter(start.plus(Duration.ofDays(3)));
     }
 
     @Test
