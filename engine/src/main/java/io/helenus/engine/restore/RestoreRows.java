@@ -13,15 +13,25 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Supplies the rows of `system_views.restorable_windows` and `restores`. Any thread.
-///
-/// @param service returns null while the node starts
-public record RestoreRows(Supplier<@Nullable RestoreService> service) {
+public final class RestoreRows {
+    /// A read holds a reader thread, for minutes if the store does not respond. The other threads serve local data.
+    static final int WINDOW_READS_MAX = 4;
+
     /// How long a read waits for the windows to reach the present.
     private static final Duration UPLOAD_WAIT = Duration.ofSeconds(1);
+
+    private final Supplier<@Nullable RestoreService> service;
+    private final Semaphore windowReads = new Semaphore(WINDOW_READS_MAX);
+
+    /// @param service returns null while the node starts
+    public RestoreRows(Supplier<@Nullable RestoreService> service) {
+        this.service = service;
+    }
 
     public List<VirtualTable> tables() {
         return RestoreTables.tables(this::windows, this::restores);
@@ -45,7 +55,21 @@ public record RestoreRows(Supplier<@Nullable RestoreService> service) {
         return rows;
     }
 
-    private List<RestoreTables.Window> windows() {
+    List<RestoreTables.Window> windows() {
+        if (!windowReads.tryAcquire()) {
+            throw new CqlException(
+                    ErrorCode.OVERLOADED,
+                    "%d reads of system_views.restorable_windows are already waiting for backup_location"
+                            .formatted(WINDOW_READS_MAX));
+        }
+        try {
+            return readWindows();
+        } finally {
+            windowReads.release();
+        }
+    }
+
+    private List<RestoreTables.Window> readWindows() {
         RestoreService restores = service.get();
         RestoreEnvironment.Archive archive =
                 restores == null ? null : restores.environment().archive();
