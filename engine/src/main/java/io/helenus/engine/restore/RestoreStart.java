@@ -79,7 +79,8 @@ record RestoreStart(
         }
     }
 
-    /// Now, or for a table that no longer exists the last moment that the archive has.
+    /// Now, or for a table that no longer exists the last moment that the archive has. A failed or cancelled
+    /// restore to the same name does not count, so that the statement can be repeated.
     private Instant defaultMoment(Instant now) throws IOException {
         String keyspace = statement.sourceKeyspace();
         String name = statement.sourceTable();
@@ -88,6 +89,7 @@ record RestoreStart(
         }
         return environment.requireArchive().reader().tables().stream()
                 .filter(table -> table.keyspace().equals(keyspace) && table.name().equals(name))
+                .filter(table -> !table.lastSchema().isIncomplete())
                 .flatMap(table -> table.windows().stream())
                 .map(window -> window.to().isAfter(now) ? now : window.to())
                 .max(Comparator.naturalOrder())
@@ -119,6 +121,7 @@ record RestoreStart(
         client.require().accept(Permission.SELECT, resource);
         TableSchema live = environment.schemas().current().table(point.table().id());
         if (DataPermissions.hasMasks(point.table())
+                || DataPermissions.hasMasks(point.source().lastSchema())
                 || live != null && DataPermissions.hasMasks(live)) {
             client.require().accept(Permission.UNMASK, resource);
         }

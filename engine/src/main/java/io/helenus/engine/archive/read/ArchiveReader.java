@@ -56,7 +56,8 @@ public final class ArchiveReader {
                         .map(history -> new Candidate(history, history.describe()))
                         .toList();
         Candidate chosen = choose(named, keyspace + "." + table, moment, warnings);
-        KeyspaceSchema schema = chosen.history().definitionAt(millis).orElseThrow().decode();
+        Definition atMoment = chosen.history().definitionAt(millis).orElseThrow();
+        KeyspaceSchema schema = atMoment.decode();
         TableSchema definition = Objects.requireNonNull(schema.table(table));
         SourceSelection selection =
                 SourceSelection.of(chosen.history(), millis, definition.options().gcGraceSeconds());
@@ -65,7 +66,8 @@ public final class ArchiveReader {
             all.addAll(parts.of(source));
         }
         warnings.addAll(selection.warnings());
-        return new RestorePoint(chosen.table(), schema, definition, all, warnings);
+        return new RestorePoint(
+                chosen.history().describe(atMoment), schema, definition, all, warnings);
     }
 
     private Candidate choose(

@@ -118,31 +118,40 @@ final class TableHistory {
                 .toList();
     }
 
+    /// The latest table with this name and id.
     ArchivedTable describe() {
+        return describe(lastDefinitionBefore(Long.MAX_VALUE));
+    }
+
+    /// The table that had a definition. It ends with its drop, even if `CREATE TABLE` has used its name and id again.
+    ArchivedTable describe(Definition definition) {
         List<Window> windows = windows();
         List<Gap> gaps = new ArrayList<>();
         for (int i = 1; i < windows.size(); i++) {
             gaps.add(gap(windows.get(i - 1).to(), windows.get(i).from()));
         }
-        long lastEpoch =
-                schemaEvents.stream()
-                        .filter(this::isOwnDefinition)
-                        .mapToLong(SchemaEvent::epoch)
-                        .max()
-                        .orElseThrow();
+        List<TableDrop> drops = drops().filter(drop -> drop.epoch() > definition.epoch()).toList();
+        long dropEpoch = drops.stream().mapToLong(TableDrop::epoch).min().orElse(Long.MAX_VALUE);
         Optional<Long> droppedAt =
-                drops().filter(drop -> drop.epoch() > lastEpoch)
-                        .map(TableDrop::time)
-                        .min(Comparator.naturalOrder());
+                drops.stream().map(TableDrop::time).min(Comparator.naturalOrder());
         return new ArchivedTable(
                 cluster.getFirst().id().cluster(),
                 key.id(),
                 key.keyspace(),
                 key.name(),
+                lastDefinitionBefore(dropEpoch),
                 droppedAt.map(Instant::ofEpochMilli).orElse(null),
                 droppedAt.filter(this::isKeyspaceDroppedSince).isPresent(),
                 windows,
                 gaps);
+    }
+
+    private Definition lastDefinitionBefore(long epoch) {
+        return schemaEvents.stream()
+                .filter(event -> isOwnDefinition(event) && event.epoch() < epoch)
+                .max(Comparator.comparingLong(SchemaEvent::epoch))
+                .map(Definition.class::cast)
+                .orElseThrow();
     }
 
     private boolean isKeyspaceDroppedSince(long time) {

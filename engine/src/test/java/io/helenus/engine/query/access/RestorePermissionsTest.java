@@ -131,4 +131,25 @@ final class RestorePermissionsTest {
                 "GRANT ALL ON KEYSPACE ks TO app");
         assertNeeds("SELECT", "<all keyspaces>", "ALL KEYSPACES");
     }
+
+    @Test
+    void permissionsOnANewTableDoNotCoverTheDroppedOneOfItsNameAndId() throws IOException {
+        Object id =
+                node.session()
+                        .execute("SELECT id FROM system_schema.tables WHERE keyspace_name = 'ks'")
+                        .one()
+                        .get(0);
+        administer(node, "DROP TABLE ks.t", TABLE + " WITH id = " + id, "GRANT ALL ON ks.t TO app");
+        assertNeeds("SELECT", "<all tables in ks>", "KEYSPACE ks");
+    }
+
+    @Test
+    void aDropDoesNotLiftTheLastMask() throws IOException {
+        administer(
+                node,
+                "GRANT SELECT ON KEYSPACE ks TO app",
+                "ALTER TABLE ks.t ALTER v MASKED WITH DEFAULT",
+                "DROP TABLE ks.t");
+        assertNeeds("UNMASK", "<all tables in ks>", "KEYSPACE ks");
+    }
 }
