@@ -3,6 +3,7 @@ package io.helenus.engine.storage;
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.ReplayedRecord;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.UUID;
 import java.util.function.LongSupplier;
 
 /// Records in the commit log when writes arrived, because clients may choose any write timestamp. The first write of
@@ -12,6 +13,9 @@ public final class ArrivalMarks {
     private static final long ID_HIGH = 0x48656c656e757341L; // "HelenusA"
     private static final long ID_LOW =
             0x72726976616c7331L; // "rrivals1", which ends with the version
+
+    /// `CREATE TABLE` refuses it.
+    public static final UUID ID = new UUID(ID_HIGH, ID_LOW);
 
     private final LongSupplier wallMicros;
     private volatile long markedMillis;

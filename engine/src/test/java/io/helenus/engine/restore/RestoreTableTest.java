@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.storage.ArrivalMarks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -190,11 +191,7 @@ final class RestoreTableTest {
         run("INSERT INTO ks.t (k, v) VALUES (1, 'lost')");
         Instant moment = clock.tick();
         restore("intact", "ks.t");
-        try (Stream<Path> files = Files.walk(directory.resolve("location"))) {
-            for (Path chunk : files.filter(RestoreTableTest::isLogChunk).toList()) {
-                Files.write(chunk, new byte[(int) Files.size(chunk)]);
-            }
-        }
+        invertBytes(logChunks());
 
         EmbeddedResult.Row failed = restore("copy", at("ks.t", moment));
         node.close();
@@ -213,6 +210,48 @@ final class RestoreTableTest {
         }
         assertRefused("RESTORE TABLE ks.again FROM TABLE ks.copy", "had not completed");
         run("DROP TABLE ks.copy");
+    }
+
+    @Test
+    void aFailedRestoreUnderTheOldNameCanBeRepeated() throws IOException {
+        run("INSERT INTO ks.t (k, v) VALUES (1, 'kept')");
+        clock.tick();
+        run("DROP TABLE ks.t");
+        node.archive().orElseThrow().archiver().archiveNow(clock.tick()).join();
+        List<Path> chunks = logChunks();
+        invertBytes(chunks);
+        assertThat(restore("t", "ks.t").get("status")).isEqualTo("failed");
+        clock.tick();
+        run("DROP TABLE ks.t");
+        invertBytes(chunks);
+
+        restore("t", "ks.t");
+
+        assertThat(rows("SELECT * FROM ks.t")).containsExactly("{k: 1, v: kept}");
+    }
+
+    @Test
+    void noTableGetsTheIdOfTheArrivalMarks() {
+        assertRefused(
+                "CREATE TABLE ks.marks (k int PRIMARY KEY) WITH id = " + ArrivalMarks.ID,
+                "is reserved");
+    }
+
+    /// Damages files, or repairs them.
+    private static void invertBytes(List<Path> files) throws IOException {
+        for (Path file : files) {
+            byte[] bytes = Files.readAllBytes(file);
+            for (int i = 0; i < bytes.length; i++) {
+                bytes[i] = (byte) ~bytes[i];
+            }
+            Files.write(file, bytes);
+        }
+    }
+
+    private List<Path> logChunks() throws IOException {
+        try (Stream<Path> files = Files.walk(directory.resolve("location/archive"))) {
+            return files.filter(RestoreTableTest::isLogChunk).toList();
+        }
     }
 
     private static boolean isLogChunk(Path file) {

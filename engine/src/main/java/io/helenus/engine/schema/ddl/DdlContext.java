@@ -29,6 +29,10 @@ public record DdlContext(
         boolean allowUnsafeExpiration,
         FunctionSupport functions,
         ViewSupport views) {
+    /// The id of storage's `ArrivalMarks`, which commit log replay skips.
+    private static final UUID ARRIVAL_MARKS =
+            UUID.fromString("48656c65-6e75-7341-7272-6976616c7331");
+
     public DdlContext {
         nodesByDatacenter = Collections.unmodifiableMap(new TreeMap<>(nodesByDatacenter));
     }
@@ -56,6 +60,9 @@ public record DdlContext(
     UUID newId(Schema schema, @Nullable UUID said) {
         if (said == null) {
             return tableIds.get();
+        }
+        if (said.equals(ARRIVAL_MARKS)) {
+            throw CqlException.config("Table id %s is reserved".formatted(said));
         }
         TableSchema other = schema.table(said);
         if (other != null) {
