@@ -1,5 +1,6 @@
 package io.helenus.tools.backup;
 
+import io.helenus.engine.backup.BackupException;
 import io.helenus.tools.load.WorkFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -20,10 +21,25 @@ record WorkDirectory(Path path) {
                 new WorkDirectory(
                         Files.createDirectories(parent).resolve("helenus-restore-" + name));
         Files.createDirectories(
-                directory.sstables(),
+                directory.path(),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        WorkFiles.deleteContents(directory.sstables());
+        directory.requireOwned(parent);
+        WorkFiles.deleteContents(Files.createDirectories(directory.sstables()));
         return directory;
+    }
+
+    /// The name is predictable, so in a shared directory another user may have created it to read the rows.
+    private void requireOwned(Path parent) throws IOException {
+        Path own = Files.createTempFile(parent, "helenus-restore-", ".tmp");
+        try {
+            if (Files.isSymbolicLink(path) || !Files.getOwner(path).equals(Files.getOwner(own))) {
+                throw new BackupException(
+                        "%s is a symbolic link or belongs to another user; choose another --work"
+                                .formatted(path));
+            }
+        } finally {
+            Files.delete(own);
+        }
     }
 
     Path journal() {
