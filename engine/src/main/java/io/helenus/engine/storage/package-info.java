@@ -8,6 +8,7 @@
 /// |------------------|----------------------------------------------|
 /// | `StorageEngine`  | entry point: opens tables and accepts writes |
 /// | `LogReplay`      | replays the commit log at startup            |
+/// | `ArrivalMarks`   | times in the commit log, for the archive     |
 /// | `TableStore`     | the memtables and SSTables of one table      |
 /// | `ReadView`       | reads a table's memtables and SSTables       |
 /// | `mutation`       | the encoding of a write                      |
