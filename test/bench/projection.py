@@ -1,11 +1,12 @@
 #!/usr/bin/python3
-"""What it costs to read one small column at QUORUM from rows of different sizes, in CPU time of three nodes together:
+"""The CPU time of three nodes for reading one small column at QUORUM, from rows of different sizes:
 
     projection.py [--network 127.0.0] [--rounds N] [--reads N] [--helenus LAUNCHER]
 
-Each table has 16 rows with an int. The others also have a blob of 1 MiB, or a map of 1,024 values of 1 KiB, which was
-flushed before the int was written. Rounds alternate between the tables; the first third is warm-up. JIT compiler threads
-are not counted. Needs Debian's Python driver. Fails if a value is wrong, or a large row costs more than twice a small one."""
+Each table has 16 rows with an int and one other column: a blob of 100 bytes, a blob of 1 MiB, or a map of
+1,024 values of 1 KiB. That column is flushed before the int is written. Rounds alternate between the tables;
+the first third is warm-up. JIT compiler threads are not counted. Needs Debian's Python driver. Fails if a
+value is wrong, or if a large row costs more than twice a small one."""
 
 import argparse
 import logging
@@ -18,6 +19,7 @@ import time
 import warnings
 from contextlib import ExitStack
 from pathlib import Path
+from typing import Any
 
 with warnings.catch_warnings(action="ignore"):
     from cassandra import ConsistencyLevel
@@ -39,7 +41,7 @@ TABLES = {
 
 def start_node(stack: ExitStack, helenus: str, work: Path, address: str, seed: str) -> int:
     log = work / f"{address}.out"
-    command = [helenus, "server", "--data", work / address, "--address", address, "--seeds", seed]
+    command = [helenus, "server", "--data", str(work / address), "--address", address, "--seeds", seed]
     command += ["--set", f"admin_address={address}"]
     node = subprocess.Popen(command, stdout=stack.enter_context(log.open("w")), stderr=subprocess.STDOUT)
     stack.callback(node.wait)
@@ -64,14 +66,16 @@ def cpu_nanos(pids: list[int]) -> dict[Path, int]:
     return nanos
 
 
-def prepare(session, text: str, level: int):
+def prepare(session: Any, text: str, level: int) -> Any:
     statement = session.prepare(text)
     statement.consistency_level = level
     return statement
 
 
-def fill(session, helenus: str, addresses: list[str]) -> None:
-    session.execute("CREATE KEYSPACE bench WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}")
+def fill(session: Any, helenus: str, addresses: list[str]) -> None:
+    session.execute(
+        "CREATE KEYSPACE bench WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 3}"
+    )
     for table, (column_type, value) in TABLES.items():
         session.execute(f"CREATE TABLE bench.{table} (k int PRIMARY KEY, v int, other {column_type})")
         insert = prepare(session, f"INSERT INTO bench.{table} (k, other) VALUES (?, ?)", ConsistencyLevel.ALL)
@@ -85,7 +89,7 @@ def fill(session, helenus: str, addresses: list[str]) -> None:
             session.execute(update, (key, key))
 
 
-def micros_per_read(session, select, pids: list[int], reads: int) -> float:
+def micros_per_read(session: Any, select: Any, pids: list[int], reads: int) -> float:
     keys = [(i % ROWS,) for i in range(reads)]
     before = cpu_nanos(pids)
     results = execute_concurrent_with_args(session, select, keys, concurrency=IN_FLIGHT)
@@ -96,7 +100,7 @@ def micros_per_read(session, select, pids: list[int], reads: int) -> float:
 
 
 def main() -> None:
-    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawTextHelpFormatter)
     parser.add_argument("--network", default="127.0.0")
     parser.add_argument("--rounds", type=int, default=30)
     parser.add_argument("--reads", type=int, default=4000, help="per table and round")
@@ -113,9 +117,10 @@ def main() -> None:
             for table in TABLES
         }
         rounds = [
-            {table: micros_per_read(session, select, pids, options.reads) for table, select in selects.items()}
+            {table: micros_per_read(session, selects[table], pids, options.reads) for table in TABLES}
             for _ in range(options.rounds)
-        ][options.rounds // 3 :]
+        ]
+    del rounds[:options.rounds // 3]
     ratios = {table: statistics.median(each[table] / each["small"] for each in rounds) for table in TABLES}
     for table, ratio in ratios.items():
         print(f"{table:<12}{statistics.median(each[table] for each in rounds):>10.1f} µs{ratio:>8.2f}")
