@@ -15,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /// Uploads the SSTables of one node that the store does not have. It remembers the hash of each file until the
 /// process ends.
@@ -25,15 +24,12 @@ public final class SSTableUploader {
 
     private final SSTableObjects objects;
     private final StorageFiles rawFiles;
-    private final Cache<FileVersion, Hashed> hashes =
+    private final Cache<FileVersion, StoredObject> hashes =
             Caffeine.newBuilder().maximumSize(HASHES_MAX).executor(Runnable::run).build();
 
     /// Equal for hard links to one file. File systems reuse an identity and imports keep old modification times, so it
     /// includes the end of the file, where an SSTable has its statistics and checksums.
     private record FileVersion(Object identity, long bytes, long modifiedMillis, long tailCrc) {}
-
-    /// @param isChecked whether the file was compared with the checksum in its table's manifest
-    private record Hashed(StoredObject object, boolean isChecked) {}
 
     /// What a table's manifest says about a file.
     ///
@@ -68,7 +64,7 @@ public final class SSTableUploader {
             String reference, List<SSTable> pinned, TransferListener listener) throws IOException {
         List<StoredObject> wanted = new ArrayList<>();
         for (SSTable sstable : pinned) {
-            wanted.add(identify(sstable.path(), Expected.of(sstable), listener));
+            wanted.add(identify(sstable, listener));
         }
         objects.reference(reference, wanted);
         Set<String> damaged = objects.markedDamaged();
@@ -79,12 +75,7 @@ public final class SSTableUploader {
         return wanted;
     }
 
-    /// The object that has the bytes of a file, whether or not it is uploaded.
-    public StoredObject identify(Path file, TransferListener listener) throws IOException {
-        return identify(file, null, listener);
-    }
-
-    /// The same for a pinned SSTable.
+    /// The object that has the bytes of a pinned SSTable, whether or not it is uploaded.
     ///
     /// @throws IOException also if the file does not match the checksum in its table's manifest
     public StoredObject identify(SSTable sstable, TransferListener listener) throws IOException {
@@ -115,17 +106,17 @@ public final class SSTableUploader {
         }
     }
 
-    /// The same for a file, such as a hard link, that must match a manifest's entry unless that is null.
-    public StoredObject identify(Path path, @Nullable Expected expected, TransferListener listener)
+    /// Like [#identify(SSTable, TransferListener)], for a file such as a hard link.
+    public StoredObject identify(Path path, Expected expected, TransferListener listener)
             throws IOException {
         ColdObject cold = rawFiles.coldObject(path);
         if (cold != null) {
             return new StoredObject(cold.sha256(), cold.bytes());
         }
         FileVersion version = version(path);
-        Hashed known = hashes.getIfPresent(version);
-        if (known != null && (known.isChecked() || expected == null)) {
-            return known.object();
+        StoredObject known = hashes.getIfPresent(version);
+        if (known != null) {
+            return known;
         }
         ContentHash hash = new ContentHash();
         CRC32C crc = new CRC32C();
@@ -139,12 +130,10 @@ public final class SSTableUploader {
                     listener.hashed(length);
                 });
         StoredObject object = hash.finish();
-        if (expected != null) {
-            boolean isEncrypted = object.bytes() != expected.bytes();
-            requireChecksum(
-                    path, expected, isEncrypted ? crc(expected.files(), path, 0) : crc.getValue());
-        }
-        hashes.put(version, new Hashed(object, expected != null));
+        boolean isEncrypted = object.bytes() != expected.bytes();
+        requireChecksum(
+                path, expected, isEncrypted ? crc(expected.files(), path, 0) : crc.getValue());
+        hashes.put(version, object);
         return object;
     }
 

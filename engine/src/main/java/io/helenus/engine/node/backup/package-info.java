@@ -1,5 +1,5 @@
 /// The wiring of what uses `backup_location`: threads, clocks and the environment for the object store, backups,
-/// the archive and cold storage. Nothing here is loaded on a node without that setting.
+/// the archive and cold storage. A node without that setting opens no store.
 @NullMarked
 package io.helenus.engine.node.backup;
 

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,10 +78,19 @@ final class SSTableObjectsTest {
         return Files.write(directory.resolve(seed + ".sst"), content);
     }
 
+    private StoredObject identify(SSTableUploader uploader, Path file) throws IOException {
+        CRC32C crc = new CRC32C();
+        crc.update(Files.readAllBytes(file));
+        return uploader.identify(
+                file,
+                new SSTableUploader.Expected(files, Files.size(file), (int) crc.getValue()),
+                TransferListener.NONE);
+    }
+
     private StoredObject upload(String reference, Path file) throws IOException {
         SSTableObjects objects = objects();
         SSTableUploader uploader = new SSTableUploader(objects, files);
-        StoredObject object = uploader.identify(file, TransferListener.NONE);
+        StoredObject object = identify(uploader, file);
         objects.reference(reference, List.of(object));
         uploader.upload(object, file, uploaded::addAndGet);
         return object;
@@ -202,7 +212,7 @@ final class SSTableObjectsTest {
     @Test
     void aFileThatChangesAfterItWasHashedIsNotStored() throws IOException {
         SSTableUploader uploader = new SSTableUploader(objects(), files);
-        StoredObject object = uploader.identify(file(1), TransferListener.NONE);
+        StoredObject object = identify(uploader, file(1));
         assertThatThrownBy(() -> uploader.upload(object, file(2), TransferListener.NONE))
                 .hasMessageContaining("no longer matches its hash");
         assertThat(stored(object.key())).doesNotExist();
