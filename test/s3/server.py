@@ -4,15 +4,15 @@
     test/s3/server.py DIRECTORY      serves until SIGTERM, or until its standard input ends if that is a pipe
     test/s3/server.py --install      only installs SeaweedFS, from conda-forge with micromamba
 
-When the bucket `helenus` works, it prints `S3 is ready: http://127.0.0.1:PORT`. The access key is `helenus` and the
-secret key `helenus-secret`. A `weed` on the PATH is used if there is one.
+When the bucket `helenus` works, it prints `S3 is ready: http://127.0.0.1:PORT`. The access key is `helenus`
+and the secret key `helenus-secret`. A `weed` on the PATH is used if there is one.
 
-    POST /_faults?kind=KIND[&count=N][&every=N][&method=PUT][&path=REGEX]    replaces the fault; kind=none ends it
+    POST /_faults?kind=KIND[&count=N][&every=N][&method=PUT][&path=REGEX]    replaces the fault
     GET /_requests     one line for each request since the last call: method, path, bytes sent and received
 
-A fault hits `count` matching requests (default: all), or only every Nth of them. Kinds: error (500), throttle (503),
-denied (403), down (closes the connection), hang (never responds), truncate (half of the response's body), lose (closes
-the connection after the server has executed the request).
+A fault hits `count` matching requests (default: all), or only every Nth of them. Kinds: none, error (500),
+throttle (503), denied (403), down (closes the connection), hang (never responds), truncate (half of the
+response's body), lose (closes the connection after the server has executed the request).
 """
 
 import collections
@@ -49,10 +49,10 @@ def install() -> str:
         fcntl.flock(lock, fcntl.LOCK_EX)
         if not (home / "installed").exists():
             if not shutil.which("micromamba"):
-                sys.exit("SeaweedFS is needed: put its `weed`, or `micromamba` to install it with, on the PATH")
+                sys.exit("SeaweedFS is needed: put `weed`, or `micromamba` to install it, on the PATH")
             shutil.rmtree(home, ignore_errors=True)
-            command = ["micromamba", "create", "-y", "-q", "-p", str(home), "-c", "conda-forge", f"seaweedfs={VERSION}"]
-            subprocess.run(command, check=True, stdout=sys.stderr)
+            command = ["micromamba", "create", "-y", "-q", "-p", str(home), "-c", "conda-forge"]
+            subprocess.run([*command, f"seaweedfs={VERSION}"], check=True, stdout=sys.stderr)
             (home / "installed").touch()
     return str(home / "bin" / "weed")
 
@@ -101,8 +101,8 @@ class Exchange(socketserver.StreamRequestHandler):
             while (line := self.rfile.readline()).strip():
                 head.append(line)
             if head:
-                lengths = [int(line.split(b":")[1]) for line in head if line.lower().startswith(b"content-length:")]
-                self.dispatch(head, self.rfile.read(sum(lengths)))
+                length = re.search(rb"(?im)^content-length: *(\d+)", b"".join(head))
+                self.dispatch(head, self.rfile.read(int(length[1]) if length else 0))
         except OSError:
             pass  # the client has given up
 
@@ -139,7 +139,8 @@ class Exchange(socketserver.StreamRequestHandler):
                 return response.read()
 
     def respond(self, status: int, text: str) -> None:
-        self.wfile.write(f"HTTP/1.1 {status} -\r\nContent-Length: {len(text)}\r\nConnection: close\r\n\r\n{text}".encode())
+        head = f"HTTP/1.1 {status} -\r\nContent-Length: {len(text)}\r\nConnection: close\r\n\r\n"
+        self.wfile.write((head + text).encode())
 
 
 def free_ports(count: int) -> list[int]:
@@ -161,18 +162,21 @@ def start(weed: str, directory: Path, ports: dict[str, int]) -> subprocess.Popen
     identity = {"name": "test", "actions": ["Admin", "Read", "Write", "List"],
                 "credentials": [{"accessKey": ACCESS_KEY, "secretKey": SECRET_KEY}]}
     (directory / "s3.json").write_text(json.dumps({"identities": [identity]}))
-    options = [f"-ip={HOST}", "-dir=.", "-s3", "-s3.config=s3.json", "-s3.port.iceberg=0", "-master.telemetry=false",
-               "-master.electionTimeout=1s", "-master.volumeSizeLimitMB=1024", "-volume.max=64",
-               "-volume.preStopSeconds=0", *(f"-{name}={port}" for name, port in ports.items())]
+    options = [f"-ip={HOST}", "-dir=.", "-s3", "-s3.config=s3.json", "-s3.port.iceberg=0",
+               "-master.telemetry=false", "-master.electionTimeout=1s", "-master.volumeSizeLimitMB=1024",
+               "-volume.max=64", "-volume.preStopSeconds=0",
+               *(f"-{name}={port}" for name, port in ports.items())]
     with open(directory / "weed.log", "ab") as log:
-        return subprocess.Popen([weed, "server", *options], cwd=directory, stdin=subprocess.DEVNULL, stdout=log,
-                                stderr=log, env={"PATH": os.environ["PATH"], "HOME": str(directory)})
+        return subprocess.Popen([weed, "server", *options], cwd=directory, stdin=subprocess.DEVNULL,
+                                stdout=log, stderr=log,
+                                env={"PATH": os.environ["PATH"], "HOME": str(directory)})
 
 
 def await_bucket(server: subprocess.Popen[bytes], directory: Path, port: int) -> None:
     def put(path: str) -> bool:
-        command = ["curl", "-sf", "--noproxy", "*", "-m", "20", "-X", "PUT", "--aws-sigv4", "aws:amz:us-east-1:s3",
-                   "-u", f"{ACCESS_KEY}:{SECRET_KEY}", "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD",
+        command = ["curl", "-sf", "--noproxy", "*", "-m", "20", "-X", "PUT",
+                   "--aws-sigv4", "aws:amz:us-east-1:s3", "-u", f"{ACCESS_KEY}:{SECRET_KEY}",
+                   "-H", "x-amz-content-sha256: UNSIGNED-PAYLOAD",
                    *(["--data-binary", "x" * 4096] if "/" in path else []), f"http://{HOST}:{port}/{path}"]
         return subprocess.run(command, stdout=subprocess.DEVNULL).returncode == 0
 
