@@ -68,17 +68,7 @@ final class ColdRepairTest {
 
     @Test
     void automaticRepairLeavesColdDataInTheStoreAndStillCopiesALateWrite() throws IOException {
-        port = Integer.toString(Reserved.port());
-        nodes.add(start(0));
-        nodes.add(start(1));
-        awaitUp();
-        cql(
-                0,
-                "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}");
-        cql(
-                0,
-                "CREATE TABLE ks.t (sensor int, at int, PRIMARY KEY (sensor, at)) WITH compaction ="
-                        + " {'class': 'TimeWindowCompactionStrategy'} AND cold_storage = {'after': '30d'}");
+        startCluster(2);
         // The replicas flush at different times: the second window is cold on node 0, and shares an
         // SSTable with hot rows on node 1.
         writeWindow(0, 41);
@@ -102,15 +92,52 @@ final class ColdRepairTest {
         assertThat(cql(2, "SELECT * FROM ks.t").rows()).hasSize(3 * SENSORS + 2);
     }
 
-    /// Node 1 misses a row, and gets it from a scheduled repair. Each of those is a full one.
-    private void missAndRepair(int at, int daysAgo) throws IOException {
-        nodetool(0, "disableautorepair");
+    @Test
+    void automaticRepairCopiesColdDataToAReplicaThatWasNotStreamedTo() throws IOException {
+        startCluster(3);
+        for (int sensor = 0; sensor < SENSORS; sensor++) {
+            insert(sensor, 0, 41);
+        }
+        for (int node = 0; node < 2; node++) {
+            moveCold(node);
+        }
         nodes.removeLast().close();
         awaitUp();
-        insert(0, at, daysAgo);
-        nodetool(0, "flush", "ks");
-        nodes.add(start(1));
+        nodetool(0, "assassinate", network + 3);
+
+        awaitAutomaticRepair();
+
+        assertThat(count(0)).isEqualTo(SENSORS);
+        assertThat(count(1)).isEqualTo(SENSORS);
+    }
+
+    private void startCluster(int size) throws IOException {
+        port = Integer.toString(Reserved.port());
+        for (int node = 0; node < size; node++) {
+            nodes.add(start(node));
+        }
         awaitUp();
+        cql(
+                0,
+                "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}");
+        cql(
+                0,
+                "CREATE TABLE ks.t (sensor int, at int, PRIMARY KEY (sensor, at)) WITH compaction ="
+                        + " {'class': 'TimeWindowCompactionStrategy'} AND cold_storage = {'after': '30d'}");
+    }
+
+    /// A write that arrives after a repair makes another SSTable, which needs another repair.
+    private void moveCold(int node) throws IOException {
+        Waiting.until(
+                "an SSTable is cold",
+                () -> {
+                    nodetool(node, "repair", "ks", "t");
+                    String status = nodetool(node, "movecold");
+                    return status.matches("(?s).* [1-9] cold.*") ? null : status;
+                });
+    }
+
+    private void awaitAutomaticRepair() throws IOException {
         Instant begun = Instant.now();
         nodetool(0, "enableautorepair");
         Waiting.until(
@@ -121,6 +148,18 @@ final class ColdRepairTest {
                             ? null
                             : "verified at " + verified;
                 });
+    }
+
+    /// Node 1 misses a row, and gets it from a scheduled repair. Each of those is a full one.
+    private void missAndRepair(int at, int daysAgo) throws IOException {
+        nodetool(0, "disableautorepair");
+        nodes.removeLast().close();
+        awaitUp();
+        insert(0, at, daysAgo);
+        nodetool(0, "flush", "ks");
+        nodes.add(start(1));
+        awaitUp();
+        awaitAutomaticRepair();
         assertThat(cql(1, "SELECT * FROM ks.t WHERE sensor = 0 AND at = ?", at).rows()).hasSize(1);
     }
 

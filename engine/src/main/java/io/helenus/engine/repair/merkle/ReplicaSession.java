@@ -170,7 +170,7 @@ final class ReplicaSession {
     private long excludeCold(ReadView view, long nowSeconds) {
         ClusterState state = environment.topology().state();
         TableSchema schema = state == null ? null : state.schema().table(table.name().id());
-        if (!excludesCold || schema == null) {
+        if (!excludesCold || schema == null || table.verification().hasNewReplica(ranges)) {
             return Long.MIN_VALUE;
         }
         return ColdExclusion.apply(

@@ -48,6 +48,9 @@
 /// To avoid spurious differences, all replicas cut at the same timestamp, the option's horizon, and not at the bounds of
 /// their SSTables. A replica with an unverified SSTable that reaches below the horizon cuts only at those bounds.
 ///
+/// Cold SSTables were verified with the replicas of their time. A range that has gained a replica since its last
+/// verification is therefore scanned in full, once: after `assassinate`, nothing has been streamed to that replica.
+///
 /// # Messages
 ///
 /// The verb is `REPAIR`, from internode version 4. A request begins with the operation (u8) and the session id (i64),

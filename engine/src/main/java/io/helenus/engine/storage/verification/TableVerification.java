@@ -97,6 +97,11 @@ public final class TableVerification {
         return ranges().of(ranges);
     }
 
+    /// Whether one of the ranges has gained a replica since its last verification.
+    public boolean hasNewReplica(List<ReplicatedRange> ranges) {
+        return ranges.stream().anyMatch(ranges()::hasNewReplica);
+    }
+
     private VerifiedRanges ranges() {
         State now = state;
         return now.truncatedAtMicros() == table.truncatedAtMicros()

@@ -62,6 +62,12 @@ final class VerifiedRanges {
         return parts;
     }
 
+    /// Whether a part of a range was last verified without one of its current replicas.
+    boolean hasNewReplica(ReplicatedRange range) {
+        return overlapping(byRight, range.left(), range.right()).stream()
+                .anyMatch(known -> !known.replicas().containsAll(range.replicas()));
+    }
+
     private static List<VerifiedRange> overlapping(
             NavigableMap<Long, VerifiedRange> ranges, long left, long right) {
         List<VerifiedRange> found = new ArrayList<>();
