@@ -14,7 +14,6 @@ import java.util.Arrays;
 /// restarts at once and walks back through the result.
 final class BlockIterator {
     private static final int WINDOW_FIELDS = 5;
-    private static final int CACHE_LINE_BYTES = 64;
     private static final int PREFETCHED_BYTES_MAX = 4 << 10;
 
     /// Up to so many hints are counted instead of searched by bisection.
@@ -53,9 +52,6 @@ final class BlockIterator {
     private int windowRestart;
     private int windowCount;
     private int windowIndex;
-
-    @SuppressWarnings("UnusedVariable") // stops the compiler from removing the reads
-    private int prefetchedSum;
 
     /// Where the current index entry points to; of an entry of the root, the length of the filter
     /// right before the index page, or 0; of one of a page, the deletion in force at the block's start.
@@ -483,7 +479,8 @@ final class BlockIterator {
         if (end <= itemAt) {
             throw view.corrupt(itemAt);
         }
-        prefetch(itemAt, end);
+        // Each item says where the next begins, so their cache misses would not overlap.
+        cpu.prefetch(view.bytes, itemAt, itemAt + Math.min(end - itemAt, PREFETCHED_BYTES_MAX));
         windowRestart = restart;
         windowCount = 0;
         int keysEnd = 0;
@@ -507,18 +504,6 @@ final class BlockIterator {
             keysEnd += keyLength;
             itemAt = valueOffset + valueLength;
         }
-    }
-
-    /// Reads a byte of each cache line, so that their misses overlap. Unpacking would wait for one after the other,
-    /// because each item says where the next one begins.
-    private void prefetch(int from, int to) {
-        byte[] bytes = view.bytes;
-        int end = from + Math.min(to - from, PREFETCHED_BYTES_MAX);
-        int sum = 0;
-        for (int at = from; at < end; at += CACHE_LINE_BYTES) {
-            sum += bytes[at];
-        }
-        prefetchedSum = sum;
     }
 
     private void ensureWindow(int keysEnd) {

@@ -86,10 +86,8 @@ final class BlockView {
         int count = 0;
         for (int i = 0; i < restartCount; i++) {
             long own = hint(i);
-            count +=
-                    (int)
-                            ((~own & hint | (~own | hint) & own - hint)
-                                    >>> 63); // the borrow of own - hint
+            long borrows = ~own & hint | (~own | hint) & own - hint; // of the unsigned subtraction
+            count += (int) (borrows >>> Long.SIZE - 1);
         }
         return count;
     }

@@ -72,10 +72,10 @@ public final class SSTablePoint {
         if (known != null && known.isLocatedIn(reader)) {
             loadBlock(reader, known.blockOffset, known.blockLength, mode);
             data.reset(known.deletionTimestamp, known.deletionTime);
-            if (seekInBlock(
-                    key, offset, length)) { // else the partition may continue in a later block
+            if (seekInBlock(key, offset, length)) {
                 return found;
             }
+            // The partition may continue in a later block.
         }
         return search(reader, key, offset, length, mode);
     }

@@ -186,11 +186,6 @@ public final class ReplicaClient {
         return (isScan ? timeouts.range() : timeouts.read()).toNanos();
     }
 
-    public void read(
-            ReplicaNode from, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
-        request(from.endpoint(), Verb.READ, payload, timeoutNanos, handler);
-    }
-
     /// Whether a replica can serve a profiled read.
     public boolean canProfile(ReplicaNode node) {
         return node.isSelf() || messenger().versionOf(node.endpoint()) >= MessagingVersion.V4;

@@ -131,8 +131,8 @@ final class OfferedRows {
     ///
     /// @return how many
     int copyRun(RowCursor cursor) {
-        Projection projection = plan().projection();
-        return projection == null ? 0 : copier.copyRun(projection, cursor, row(), keyIndex);
+        CopyPlan copyPlan = plan().copyPlan();
+        return copyPlan == null ? 0 : copier.copyRun(copyPlan, cursor, row(), keyIndex);
     }
 
     /// Takes over the partition's static row, if it is of interest.

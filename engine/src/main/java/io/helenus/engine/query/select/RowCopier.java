@@ -6,7 +6,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReader;
 
-/// The fast path of a plan with a [Projection]: copies a run of live rows from a cursor to the page. It works out the
+/// The fast path of a plan with a [CopyPlan]: copies a run of live rows from a cursor to the page. It works out the
 /// limits once for the run, and stops before anything that needs a decision: a deletion, a static row, a row that is
 /// not live, a limit or a checkpoint. The general path ([RowReader], [OfferedRows], [PageWriter#take]) handles that
 /// item, and then the next run begins. Reused; one thread.
@@ -29,15 +29,15 @@ final class RowCopier {
 
     /// Copies the rows after the cursor's current item. The reader is open on that cursor, and continues after them.
     ///
-    /// @param statics has the static row, if the projection needs it
+    /// @param statics has the static row, if the plan needs it
     /// @return how many rows were copied
-    int copyRun(Projection projection, RowCursor cursor, StoredRow statics, int keyIndex) {
+    int copyRun(CopyPlan copyPlan, RowCursor cursor, StoredRow statics, int keyIndex) {
         int wanted = Math.min(page.rowsFree(), budget.left());
         long lengthMax = page.lengthFree();
         int count = 0;
         while (count < wanted) {
             if (cursor.next() != RowCursor.Kind.ROW
-                    || !copyRow(projection, cursor, statics, lengthMax)) {
+                    || !copyRow(copyPlan, cursor, statics, lengthMax)) {
                 reader.resumeAtCurrent();
                 break;
             }
@@ -51,7 +51,7 @@ final class RowCopier {
     }
 
     private boolean copyRow(
-            Projection projection, RowCursor cursor, StoredRow statics, long lengthMax) {
+            CopyPlan copyPlan, RowCursor cursor, StoredRow statics, long lengthMax) {
         byte[] key = cursor.keyArray();
         int keyOffset = cursor.keyOffset();
         int keyLength = cursor.keyLength();
@@ -64,7 +64,7 @@ final class RowCopier {
                 || !cells.read(value, cursor.valueOffset())) {
             return false;
         }
-        projection.write(key, keyOffset, value, cells, statics, out);
+        copyPlan.write(key, keyOffset, value, cells, statics, out);
         if (out.length() > lengthMax) {
             out.setLength(start);
             return false;

@@ -112,15 +112,14 @@ public final class SelectAnalyzer {
             sortedColumns = column(orderings.getLast().column()).position() + 1;
         }
         boolean returnsRowsAsStored = nearest == null && grouping == null && !select.distinct();
-        boolean isProjected =
-                returnsRowsAsStored && where.filters().isEmpty() && sortedColumns == 0;
+        boolean copiesRows = returnsRowsAsStored && where.filters().isEmpty() && sortedColumns == 0;
         return new SelectPlan(
                 table,
                 where,
                 fetched,
                 new SelectPlan.WantedColumns(fetched.storedIds()),
                 selectors,
-                isProjected ? Projection.of(selectors, fetched) : null,
+                copiesRows ? CopyPlan.of(selectors, fetched) : null,
                 selectorBinder.ofRequest(),
                 new ResultMetadata(specs),
                 filterColumns,

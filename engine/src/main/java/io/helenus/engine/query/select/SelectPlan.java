@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What a SELECT reads and returns. Immutable.
 ///
-/// @param projection null unless every live row is returned, in the order of reading, as a list of its columns
+/// @param copyPlan null unless every live row is returned, in the order of reading, as a list of its columns
 /// @param ofRequest parts of the select list that look at the values of a request before it reads
 /// @param filterColumns for each filter of the WHERE clause the index of its column among the fetched
 /// @param allowFiltering whether the statement says ALLOW FILTERING, needed or not
@@ -28,7 +28,7 @@ public record SelectPlan(
         FetchedColumns fetched,
         WantedColumns wanted,
         List<Selector> selectors,
-        @Nullable Projection projection,
+        @Nullable CopyPlan copyPlan,
         List<Selector> ofRequest,
         ResultMetadata metadata,
         List<Integer> filterColumns,

@@ -10,7 +10,7 @@
 /// | `TokensRead`     | reads a token range                                              |
 /// | `OfferedRows`    | decodes and filters rows, and passes the matches to the page     |
 /// | `PageWriter`     | writes rows or groups, and enforces the limits                   |
-/// | `RowCopier`      | the fast path: copies runs of rows by the plan's `Projection`    |
+/// | `RowCopier`      | the fast path: copies runs of rows by the plan's `CopyPlan`      |
 /// | `ReadBudget`     | limits the work that one read does on an event loop              |
 /// | `ReadGuard`      | enforces the tombstone and read size thresholds                  |
 ///

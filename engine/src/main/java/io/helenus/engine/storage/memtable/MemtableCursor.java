@@ -35,7 +35,7 @@ public final class MemtableCursor implements RowCursor {
     private boolean reversed;
     private long startToken;
     private long endToken;
-    private final Prefetcher prefetcher = new Prefetcher();
+    private final CursorPrefetcher prefetcher = new CursorPrefetcher();
 
     // The stripe and partition that it is in.
     private int stripeIndex;

@@ -400,14 +400,6 @@ final class StripeMemory {
         setWord(to + 1, word(from + 1));
     }
 
-    byte[] positionArray(int entry) {
-        return chunk(word(entry));
-    }
-
-    int positionOffset(int entry) {
-        return offset(word(entry)) + Integer.BYTES;
-    }
-
     int positionLength(int entry) {
         int block = word(entry);
         return Blocks.getInt(chunk(block), offset(block));

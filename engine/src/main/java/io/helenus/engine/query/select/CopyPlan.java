@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// Writes the rows of a select list that has only single-cell columns, by copying each value from the stored row to the
 /// result. Where a value comes from is decided once, when the statement is bound. It writes the same bytes as
 /// [Selector#writeAll], which handles every other select list, including those with a masked column. Immutable.
-public final class Projection {
+public final class CopyPlan {
     private enum Source {
         CELL,
         PARTITION_KEY,
@@ -32,7 +32,7 @@ public final class Projection {
     private final ColumnSchema[] clustering;
     private final int partitionColumns;
 
-    private Projection(Step[] steps, TableSchema table) {
+    private CopyPlan(Step[] steps, TableSchema table) {
         this.steps = steps;
         clustering = table.clustering().toArray(new ColumnSchema[0]);
         partitionColumns = table.partitionKey().size();
@@ -40,7 +40,7 @@ public final class Projection {
 
     /// Null if a row is more than one entry, if a hidden column decides whether it exists, if an item is computed, or
     /// if a column is repeated: repetitions count towards the limit of computed bytes.
-    static @Nullable Projection of(List<Selector> selectors, FetchedColumns fetched) {
+    static @Nullable CopyPlan of(List<Selector> selectors, FetchedColumns fetched) {
         if (fetched.mayHaveElements() || fetched.deciding() != RowReader.ALL) {
             return null;
         }
@@ -54,7 +54,7 @@ public final class Projection {
             selected.set(column.index());
             steps[i] = step(column.index(), fetched);
         }
-        return new Projection(steps, fetched.table());
+        return new CopyPlan(steps, fetched.table());
     }
 
     private static Step step(int index, FetchedColumns fetched) {

@@ -1,26 +1,26 @@
 package io.helenus.engine.storage.memtable;
 
+import static io.helenus.sstable.model.CpuCache.LINE_BYTES;
+
+import io.helenus.sstable.model.CpuCache;
+
 /// Loads the entries that a [MemtableCursor] is about to reach into the processor's cache. Entries lie in the order of
 /// their arrival, not of their keys, so each one costs several cache misses. The cursor would wait for them one by one;
-/// in the short loops here they overlap. Java has no prefetch instruction, so this reads a byte of each cache line and
-/// keeps the sum, which stops the compiler from removing the reads. One thread.
-final class Prefetcher {
+/// in the short loops here they overlap. One thread.
+final class CursorPrefetcher {
     /// A short first batch wastes little on a read with a small limit.
     private static final int FIRST_BATCH = 6;
 
     private static final int BATCH = 16;
-    private static final int LINE_BYTES = 64;
 
     /// The hardware prefetches the rest of a longer value.
     private static final int VERSION_BYTES_MAX = 4 * LINE_BYTES;
 
+    private final CpuCache cpu = new CpuCache();
     private int valueLength;
     private int batch;
     private int entriesAhead;
     private int partitionsAhead;
-
-    @SuppressWarnings("UnusedVariable") // see above
-    private int sum;
 
     /// After a seek.
     void reset() {
@@ -60,7 +60,7 @@ final class Prefetcher {
     private void loadPartitions(StripeMemory memory, int first) {
         int partition = first;
         for (int left = nextBatch(); left > 0 && partition != 0; left--) {
-            sum += memory.prefixArray(partition)[memory.prefixOffset(partition)];
+            cpu.keep(memory.prefixArray(partition)[memory.prefixOffset(partition)]);
             if (memory.rows(partition) == StripeMemory.ROWS_ONE) {
                 loadEntry(memory, StripeMemory.onlyEntry(partition));
             }
@@ -82,11 +82,11 @@ final class Prefetcher {
         int bytes = Math.min(StripeMemory.VERSION_HEADER_BYTES + valueLength, VERSION_BYTES_MAX);
         int last = Math.min(start + bytes, chunk.length) - 1;
         // Four reads whatever the length: a loop would add a branch that is hard to predict.
-        sum +=
+        cpu.keep(
                 memory.positionLength(entry)
                         + chunk[Math.min(start + LINE_BYTES, last)]
                         + chunk[Math.min(start + 2 * LINE_BYTES, last)]
                         + chunk[start]
-                        + chunk[last];
+                        + chunk[last]);
     }
 }
