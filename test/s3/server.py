@@ -17,6 +17,8 @@ response's body), lose (closes the connection after the server has executed the 
 
 import collections
 import fcntl
+import getpass
+import http.client
 import json
 import os
 import re
@@ -38,6 +40,7 @@ BUCKET, ACCESS_KEY, SECRET_KEY = "helenus", "helenus", "helenus-secret"
 ERRORS = {"error": (500, "InternalError"), "throttle": (503, "SlowDown"), "denied": (403, "AccessDenied")}
 KINDS = {"none", "down", "hang", "truncate", "lose", *ERRORS}
 START_SECONDS = 180
+GRPC_OFFSET = 10000  # each part of SeaweedFS also listens on its port plus this
 
 
 def install() -> str:
@@ -135,8 +138,14 @@ class Exchange(socketserver.StreamRequestHandler):
     def forward(self, head: list[bytes], body: bytes) -> bytes:
         with socket.create_connection((HOST, self.server.upstream), self.timeout) as upstream:
             upstream.sendall(b"".join(head) + b"Connection: close\r\n\r\n" + body)
-            with upstream.makefile("rb") as response:
-                return response.read()
+            # SeaweedFS can be slow to close, so the response's own length must tell its end.
+            with http.client.HTTPResponse(upstream, method=head[0].split()[0].decode()) as response:
+                response.begin()
+                content = response.read()
+        headers = {name: value for name, value in response.getheaders() if name != "Transfer-Encoding"}
+        headers.setdefault("Content-Length", str(len(content)))
+        lines = "".join(f"{name}: {value}\r\n" for name, value in headers.items())
+        return f"HTTP/1.1 {response.status} {response.reason}\r\n{lines}\r\n".encode() + content
 
     def respond(self, status: int, text: str) -> None:
         head = f"HTTP/1.1 {status} -\r\nContent-Length: {len(text)}\r\nConnection: close\r\n\r\n"
@@ -144,12 +153,18 @@ class Exchange(socketserver.StreamRequestHandler):
 
 
 def free_ports(count: int) -> list[int]:
-    """Below the ephemeral range, so that no outgoing connection takes one before the server binds it."""
+    """Below the ephemeral range, so that no outgoing connection takes one before the server binds it.
+
+    They stay locked in the file in which the Java tests reserve their ports (Reserved.java).
+    """
+    locks = os.open(f"/tmp/helenus-ports-{getpass.getuser()}.lock", os.O_CREAT | os.O_WRONLY, 0o644)
     ports: list[int] = []
-    for port in range(12000 + os.getpid() % 500 * 16, 32000):
-        with socket.socket() as probe:
+    for port in range(12000 + os.getpid() % 500 * 16, 22000):
+        with socket.socket() as plain, socket.socket() as grpc:
             try:
-                probe.bind((HOST, port))
+                for probe, each in ((plain, port), (grpc, port + GRPC_OFFSET)):
+                    fcntl.lockf(locks, fcntl.LOCK_EX | fcntl.LOCK_NB, 1, each)
+                    probe.bind((HOST, each))
             except OSError:
                 continue
         ports.append(port)
@@ -197,7 +212,7 @@ def main() -> None:
         return
     directory = Path(sys.argv[1]).resolve()
     directory.mkdir(parents=True, exist_ok=True)
-    names = [f"{part}.port{kind}" for part in ("master", "volume", "filer", "s3") for kind in ("", ".grpc")]
+    names = ["master.port", "volume.port", "filer.port", "s3.port"]
     ports = dict(zip(names, free_ports(len(names))))
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(0))
     server = start(weed, directory, ports)
