@@ -20,6 +20,9 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
     /// The step of a table that this restore has created, as opposed to one that it merges into.
     private static final String CREATED = "created";
 
+    /// The step of a table whose grace period an interrupted restore has left suspended.
+    private static final String SUSPENDED = "suspended";
+
     /// Twenty years.
     private static final int SUSPENDED_GRACE_SECONDS = 630_720_000;
 
@@ -48,13 +51,34 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
                     journal.begin(table);
                     journal.add(table, CREATED);
                 } else if (policy == Existing.MERGE) {
-                    journal.begin(table);
+                    beginMerge(table);
                 }
                 if (journal.has(table, CREATED)) {
                     createTable(keyspace.schema(), table);
                 }
             }
         }
+    }
+
+    /// Only the journal tells a suspended grace period from one that the operator has raised for the merge.
+    private void beginMerge(TableSchema table) throws IOException {
+        boolean isAlteredByRestore = mayAlter(table);
+        boolean isSuspended =
+                table.options().gcGraceSeconds() != SUSPENDED_GRACE_SECONDS
+                        && cluster.hasGracePeriod(table, SUSPENDED_GRACE_SECONDS);
+        journal.begin(table);
+        if (isSuspended && isAlteredByRestore) {
+            journal.add(table, SUSPENDED);
+        } else if (isSuspended) {
+            cluster.warnings()
+                    .printf(
+                            "Warning: table %s keeps its gc_grace_seconds of twenty years. If an interrupted restore set it, alter it to %d afterwards%n",
+                            table, table.options().gcGraceSeconds());
+        }
+    }
+
+    private boolean mayAlter(TableSchema table) {
+        return journal.has(table, CREATED) || journal.has(table, SUSPENDED);
     }
 
     /// Keeps compaction from purging an old tombstone before the rows that it deletes have arrived from another SSTable.
@@ -68,7 +92,7 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
 
     private void setGracePeriod(RestorePlan.Table planned, int seconds) throws IOException {
         TableSchema table = planned.schema();
-        if (planned.sources().size() > 1 && journal.has(table, CREATED)) {
+        if (planned.sources().size() > 1 && mayAlter(table)) {
             execute(
                     "ALTER TABLE %s WITH gc_grace_seconds = %d"
                             .formatted(Cql.name(table.keyspace(), table.name()), seconds));

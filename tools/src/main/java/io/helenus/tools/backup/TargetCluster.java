@@ -51,6 +51,14 @@ record TargetCluster(CqlContact contact, PrintWriter warnings) {
                 table.name());
     }
 
+    boolean hasGracePeriod(TableSchema table, int seconds) throws IOException {
+        return hasRow(
+                "SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ? AND gc_grace_seconds = ? ALLOW FILTERING",
+                table.keyspace(),
+                table.name(),
+                seconds);
+    }
+
     private boolean hasRow(String query, Object... values) throws IOException {
         try {
             return contact.session().execute(query, values).one() != null;

@@ -183,6 +183,29 @@ final class BackupToolTest {
 
     @Test
     @Tag("ci")
+    void aMergeResetsOnlyTheGracePeriodOfAnInterruptedRestore() throws Exception {
+        BackupNode node = source(ITEMS + "ALTER TABLE shop.items WITH gc_grace_seconds = 777");
+        node.node().storage().flushAll().get();
+        node.execute("INSERT INTO shop.items (id) VALUES (2)");
+        var _ = node.run(0, "create --name first");
+        node.execute("DROP TABLE shop.items");
+        Path sstable = BackupNode.sstables(location(), "first").getFirst();
+        Path away = Files.move(sstable, directory.resolve("away"));
+        var _ = node.run(1, "restore --name first"); // leaves its journal
+        Files.move(away, sstable);
+        String suspend = "ALTER TABLE shop.items WITH gc_grace_seconds = 630720000";
+        node.execute(suspend); // as a restore that is killed during the load leaves it
+
+        var _ = node.run(0, "restore --name first --merge");
+        assertThat(node.rows("DESCRIBE shop.items").toString()).contains("gc_grace_seconds = 777");
+
+        node.execute(suspend);
+        assertThat(node.run(0, "restore --name first --merge")).contains("alter it to 777");
+        assertThat(node.rows("DESCRIBE shop.items").toString()).contains("630720000");
+    }
+
+    @Test
+    @Tag("ci")
     void anEncryptedBackupHasNoPlainTextAndNeedsItsKey() throws IOException {
         Path key = directory.resolve("key");
         Files.writeString(
