@@ -4,6 +4,7 @@ import io.helenus.engine.archive.format.ArchiveEvent;
 import io.helenus.engine.archive.format.ArchiveEvent.Definition;
 import io.helenus.engine.archive.format.ArchiveEvent.KeyspaceDrop;
 import io.helenus.engine.archive.format.ArchiveEvent.Members;
+import io.helenus.engine.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.archive.format.ArchiveEvent.SchemaEvent;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.archive.read.ArchivedTable.Gap;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// One table in all timelines of its cluster: its definitions, and the moments at which the timelines cover every
@@ -161,8 +163,9 @@ final class TableHistory {
 
     private List<Window> windows() {
         long[] boundaries =
-                replicas.stream()
-                        .flatMapToLong(TableTimeline::boundaries)
+                LongStream.concat(
+                                replicas.stream().flatMapToLong(TableTimeline::boundaries),
+                                events(Members.class).mapToLong(Members::time))
                         .distinct()
                         .sorted()
                         .toArray();
@@ -183,12 +186,41 @@ final class TableHistory {
     }
 
     private boolean isRestorable(long moment) {
-        return definitionAt(moment).filter(Definition::logged).isPresent()
-                && statesAt(moment).stream()
-                        .filter(state -> state.through() == moment)
-                        .map(ReplicaState::ranges)
-                        .reduce(RangeSet.EMPTY, RangeSet::plus)
+        if (definitionAt(moment).filter(Definition::logged).isEmpty()) {
+            return false;
+        }
+        List<ReplicaState> complete =
+                statesAt(moment).stream().filter(state -> state.through() == moment).toList();
+        RangeSet live = rangesOf(complete.stream().filter(state -> state.lastUp() == moment));
+        // A replica that was down lacks the writes that the others acknowledged meanwhile.
+        return live.equals(RangeSet.ALL)
+                || live.plus(
+                                rangesOf(complete.stream())
+                                        .minus(rangesOfOtherMembers(complete, moment)))
                         .equals(RangeSet.ALL);
+    }
+
+    private static RangeSet rangesOf(Stream<ReplicaState> states) {
+        return states.map(ReplicaState::ranges).reduce(RangeSet.EMPTY, RangeSet::plus);
+    }
+
+    private RangeSet rangesOfOtherMembers(List<ReplicaState> states, long moment) {
+        return membersAt(moment).stream()
+                .filter(host -> states.stream().noneMatch(state -> state.host().equals(host)))
+                .map(host -> lastKnownRanges(host, moment))
+                .reduce(RangeSet.EMPTY, RangeSet::plus);
+    }
+
+    /// A node that had archived nothing by then may have owned any range.
+    private RangeSet lastKnownRanges(UUID host, long moment) {
+        return cluster.stream()
+                .filter(timeline -> timeline.id().host().equals(host))
+                .flatMap(timeline ->
+                        timeline.ranges().getOrDefault(key.keyspace(), List.of()).stream())
+                .filter(change -> change.time() <= moment)
+                .reduce((first, second) -> second.time() >= first.time() ? second : first)
+                .map(Ranges::ranges)
+                .orElse(RangeSet.ALL);
     }
 
     private Gap gap(Instant from, Instant to) {
@@ -201,7 +233,7 @@ final class TableHistory {
         if (definitionAt(from.toEpochMilli() + 1).isEmpty()) {
             cause = "the table was dropped";
         } else if (causes.isEmpty()) {
-            cause = "no replica of some token ranges has uploaded this period";
+            cause = "no live replica of some token ranges has uploaded this period";
         } else {
             cause = String.join("; ", causes);
         }

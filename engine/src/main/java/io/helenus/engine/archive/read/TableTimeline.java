@@ -26,11 +26,16 @@ final class TableTimeline {
         ranges = timeline.ranges().getOrDefault(keyspace, List.of());
     }
 
-    /// The times at which the completeness or the ranges of [#stateAt] can change.
+    /// The times at which the completeness, the downtime or the ranges of [#stateAt] can change.
     LongStream boundaries() {
-        return LongStream.concat(
-                Stream.concat(events.stream(), ranges.stream()).mapToLong(ArchiveEvent::time),
-                LongStream.of(timeline.end() + 1));
+        return Stream.of(
+                        events.stream().mapToLong(ArchiveEvent::time),
+                        ranges.stream().mapToLong(ArchiveEvent::time),
+                        timeline.downtimes().stream()
+                                .flatMapToLong(
+                                        down -> LongStream.of(down.since() + 1, down.time())),
+                        LongStream.of(timeline.end() + 1))
+                .flatMapToLong(times -> times);
     }
 
     /// The node's replica at a moment or, if the timeline lacks that moment, at the last one before that it has.
@@ -91,8 +96,13 @@ final class TableTimeline {
     Stream<String> gapCauses(long from, long to) {
         List<String> causes = new ArrayList<>();
         for (ArchiveEvent.OfTable event : events) {
-            if (event instanceof TableGap gap && from < gap.time() && gap.time() <= to) {
+            if (event instanceof TableGap gap && gap.time() <= to) {
                 causes.add(gap.cause());
+            } else if (event instanceof FileSet set
+                    && set.isBase()
+                    && set.isUploaded()
+                    && set.time() <= from) {
+                causes.clear(); // the gaps before this base had ended
             }
         }
         long startedAt = timeline.catalog().startedAt();

@@ -8,7 +8,8 @@
 /// | `ArchiveParts` | downloads and filters their SSTables and log chunks |
 ///
 /// A moment is restorable if every token range has a replica whose timeline is complete at that moment. A node that was
-/// down then is complete once it has returned and uploaded the rest of its log.
+/// down then is complete once it has returned and uploaded the rest of its log, but it covers only the ranges in which
+/// all other replicas are complete too.
 ///
 /// Each replica contributes only the ranges that it owned. A stale replica is merged as far as it goes, except:
 ///

@@ -10,6 +10,7 @@ import io.helenus.engine.archive.format.ArchiveEvent.Members;
 import io.helenus.engine.archive.format.ArchiveEvent.PendingFile;
 import io.helenus.engine.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
+import io.helenus.engine.archive.format.ArchiveEvent.TableGap;
 import io.helenus.engine.archive.format.Catalog;
 import io.helenus.engine.archive.format.Head;
 import io.helenus.engine.archive.format.TimelineId;
@@ -103,6 +104,24 @@ class SourceSelectionTest {
         assertThat(sourcesAt(table, 55)).isEqualTo(Map.of(A, LOW, B, RangeSet.ALL));
         assertThat(sourcesAt(table, 70)).isEqualTo(Map.of(A, LOW, B, HIGH));
         assertThat(table.describe().windows()).containsExactly(window(0, 100 * MINUTE));
+    }
+
+    @Test
+    void replicaThatWasDownDoesNotCoverTheGapOfALiveOne() {
+        ArchiveEvent[] gap = {
+            new TableGap(30 * MINUTE, TABLE, "the backlog"), files(60, FileSet.Kind.SNAPSHOT)
+        };
+        StoredTimeline down = node(B, 100, RangeSet.ALL, new Downtime(80 * MINUTE, 40 * MINUTE));
+        ArchivedTable table = history(node(A, 100, LOW, gap), down).describe();
+        assertThat(table.windows())
+                .containsExactly(window(0, 40 * MINUTE), window(60 * MINUTE, 100 * MINUTE));
+        assertThat(table.gaps().getFirst().cause()).contains(A.toString(), "the backlog");
+        assertThat(history(down).describe().windows())
+                .as("node A has archived nothing")
+                .containsExactly(window(0, 40 * MINUTE), window(80 * MINUTE, 100 * MINUTE));
+        assertThat(history(node(A, 100, RangeSet.EMPTY, gap), down).describe().windows())
+                .as("node A is not a replica")
+                .containsExactly(window(0, 100 * MINUTE));
     }
 
     @Test
