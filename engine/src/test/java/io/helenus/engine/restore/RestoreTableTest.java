@@ -7,7 +7,9 @@ import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.storage.ArrivalMarks;
+import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -38,12 +40,15 @@ final class RestoreTableTest {
     }
 
     private Helenus start(String name) throws IOException {
+        return builder(name).start();
+    }
+
+    private Helenus.Builder builder(String name) {
         return Helenus.embedded()
                 .dataDirectory(directory.resolve(name))
                 .clock(clock.asClock())
                 .set("auto_snapshot", "false")
-                .set("backup_location", directory.resolve("location").toUri().toString())
-                .start();
+                .set("backup_location", directory.resolve("location").toUri().toString());
     }
 
     @AfterEach
@@ -156,6 +161,58 @@ final class RestoreTableTest {
         restore("t", "ks.t");
 
         assertThat(rows("SELECT * FROM ks.t")).containsExactly("{k: 1, v: kept}");
+    }
+
+    @Test
+    void anEncryptedTableIsRestoredWithoutPlaintextInTheStore() throws IOException {
+        node.close();
+        Path key = Files.writeString(directory.resolve("key"), "0123456789abcdef".repeat(4));
+        Path location = directory.resolve("encrypted location");
+        node = startEncrypted("old", key, location);
+        run(
+                KEYSPACE,
+                "CREATE TABLE ks.t (k int PRIMARY KEY, secret text) WITH compression = {'enabled': false}",
+                "INSERT INTO ks.t (k, secret) VALUES (1, 'secret in an SSTable')");
+        TableStore table =
+                node.storage().tables().stream()
+                        .filter(each -> each.name().table().equals("t"))
+                        .findAny()
+                        .orElseThrow();
+        table.flush().join();
+        Path snapshot = table.snapshot("kept", null);
+        clock.tick();
+        run("TRUNCATE ks.t");
+        var _ = table.importer().run(table.importer().found(snapshot));
+        run("INSERT INTO ks.t (k, secret) VALUES (2, 'secret in the log')");
+        clock.tick();
+        restore("copy", "ks.t");
+        List<String> expected = rows("SELECT * FROM ks.t");
+        assertThat(rows("SELECT * FROM ks.copy")).hasSize(2).isEqualTo(expected);
+        node.close();
+        clock.tick();
+        node = startEncrypted("new", key, location);
+        run(KEYSPACE);
+
+        restore("t", "ks.t");
+
+        assertThat(rows("SELECT * FROM ks.t")).isEqualTo(expected);
+        node.close();
+        assertThat(location.resolve("sstables")).isNotEmptyDirectory();
+        try (Stream<Path> files = Files.walk(location)) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .allSatisfy(file ->
+                            assertThat(file)
+                                    .content(StandardCharsets.ISO_8859_1)
+                                    .doesNotContain("secret"));
+        }
+    }
+
+    private Helenus startEncrypted(String name, Path key, Path location) throws IOException {
+        return builder(name)
+                .set("backup_location", location.toUri().toString())
+                .set("transparent_data_encryption_options.enabled", "true")
+                .set("transparent_data_encryption_options.key_file", key.toString())
+                .start();
     }
 
     @Test
