@@ -38,7 +38,10 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// One node archives to a directory, on a clock that the test moves. The reader's parts are reduced to the partition
 /// keys that they contain.
@@ -330,11 +333,12 @@ class ArchiveTest {
         assertThatThrownBy(() -> resolve(now)).hasMessageContaining("is missing");
     }
 
-    /// Each line is a key and its object in Base64. The table got row 1, and a day later a base and row 2.
-    @Test
-    void readsFormatVersion1() throws Exception {
-        Path golden =
-                Path.of(Objects.requireNonNull(getClass().getResource("format-1.golden")).toURI());
+    /// Each line is a key and its object in Base64. The table got row 1, and a day later a base and row 2. The first
+    /// file has compressed envelopes and long log entries, the second uncompressed envelopes and short entries.
+    @ParameterizedTest
+    @ValueSource(strings = {"format-1.golden", "format-1-uncompressed.golden"})
+    void readsFormatVersion1(String name) throws Exception {
+        Path golden = Path.of(Objects.requireNonNull(getClass().getResource(name)).toURI());
         for (String line : Files.readAllLines(golden)) {
             String[] object = line.split(" ");
             Path file = store().resolve(object[0]);
