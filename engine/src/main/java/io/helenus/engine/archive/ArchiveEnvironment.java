@@ -8,10 +8,12 @@ import io.helenus.engine.storage.StorageEngine;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.concurrent.Executor;
+import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
 /// What the archiver gets from its node. Files and clocks are those of the storage engine.
 ///
+/// @param throttle takes the bytes that bases upload, and blocks to limit their rate
 /// @param directory for the local state, on the file system of the tables
 /// @param executor has a thread for each task, which may block
 /// @param random thread-safe
@@ -19,6 +21,7 @@ public record ArchiveEnvironment(
         ArchiveStore store,
         SSTableObjects objects,
         SSTableUploader uploader,
+        LongConsumer throttle,
         StorageEngine storage,
         Path directory,
         UUID hostId,

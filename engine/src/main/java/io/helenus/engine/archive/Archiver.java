@@ -181,6 +181,10 @@ public final class Archiver {
                         "Gaps that this node has recorded in the archive.")
                 .add(recorder.gaps());
         out.counter(
+                        "helenus_archive_abandoned_bases_total",
+                        "Uploads of a base that were given up because the backlog exceeded its limit.")
+                .add(backlog.abandonedBases());
+        out.counter(
                         "helenus_archive_uploaded_bytes_total",
                         "Log chunks and SSTables uploaded to the archive.")
                 .add(uploadedBytes.sum());

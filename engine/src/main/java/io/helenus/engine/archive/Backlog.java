@@ -9,6 +9,7 @@ import io.helenus.engine.storage.files.StorageFiles;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Set;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +26,7 @@ final class Backlog {
     private final long bytesMax;
     private final Recorder recorder;
     private final CommitLog log;
+    private final LongAdder abandonedBases = new LongAdder();
 
     Backlog(
             ArchiveOptions options,
@@ -90,14 +92,32 @@ final class Backlog {
                 timeline.pending().stream().sorted(Comparator.comparing(FileSet::kind)).toList()) {
             long held = heldBytes(set);
             if (excess > 0 && held > 0) {
-                LOG.warn(
-                        "Gave up archiving {} SSTables of table {}, which will get a new base: {}",
-                        set.pending().size(),
-                        set.table(),
-                        cause);
+                report(set, held, cause);
                 recorder.abandon(timeline, set, cause);
                 excess -= held;
             }
         }
+    }
+
+    private void report(FileSet set, long heldBytes, String cause) {
+        if (set.isSnapshot()) {
+            abandonedBases.increment();
+            LOG.warn(
+                    "Gave up the base of table {}, which has deleted {} bytes of its SSTables during the upload: {}."
+                            + " If this repeats, the table gets no new base: raise backup_throughput or archive_max_backlog",
+                    set.table(),
+                    heldBytes,
+                    cause);
+        } else {
+            LOG.warn(
+                    "Gave up archiving {} SSTables of table {}, which will get a new base: {}",
+                    set.pending().size(),
+                    set.table(),
+                    cause);
+        }
+    }
+
+    long abandonedBases() {
+        return abandonedBases.sum();
     }
 }

@@ -13,6 +13,9 @@ import java.util.function.Predicate;
 
 /// Uploads the SSTables of pending file sets. Threads must choose different sets.
 final class FileUploader {
+    /// Small, because the throttle's waits cannot be interrupted.
+    private static final long STEP_BYTES = 4 << 10;
+
     private final ArchiveEnvironment environment;
     private final LongAdder uploadedBytes;
 
@@ -44,9 +47,15 @@ final class FileUploader {
         SSTableUploader uploader = environment.uploader();
         TransferListener listener =
                 bytes -> {
-                    uploadedBytes.add(bytes);
-                    if (!timeline.isPending(set)) {
-                        throw new IOException("the upload was given up");
+                    for (long left = bytes; left > 0; left -= STEP_BYTES) {
+                        long step = Math.min(left, STEP_BYTES);
+                        if (set.isSnapshot()) { // the restorable window waits for the other sets
+                            environment.throttle().accept(step);
+                        }
+                        uploadedBytes.add(step);
+                        if (!timeline.isPending(set)) {
+                            throw new IOException("the upload was given up");
+                        }
                     }
                 };
         List<StoredObject> objects = new ArrayList<>();

@@ -306,6 +306,7 @@ public final class Node implements AutoCloseable {
                         "backups",
                         new BackupWiring(
                                 files.location(),
+                                opened.archive(),
                                 opened.agreed().service(),
                                 opened.stored().engine(),
                                 peers::isUp,

@@ -33,6 +33,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -164,14 +165,7 @@ class ArchiveTest {
 
     @Test
     void releasesDeletedSSTablesBeyondTheBacklogLimit() throws Exception {
-        settings.put("archive_max_backlog", "1MiB");
-        settings.remove("backup_location");
-        startWithTable();
-        execute("ALTER TABLE ks.t WITH compression = {'enabled': false}");
-        for (int k = 10; k < 20; k++) {
-            execute("INSERT INTO ks.t (k, v) VALUES (%d, '%s')".formatted(k, "x".repeat(200_000)));
-        }
-        table().flush().join();
+        writeSSTableLargerThanTheBacklogLimit();
         Path snapshot = table().snapshot("kept", null);
         execute("TRUNCATE ks.t");
         configure();
@@ -190,6 +184,38 @@ class ArchiveTest {
 
         assertThatThrownBy(() -> resolve(lost)).hasMessageContaining("archive_max_backlog");
         assertThat(keysAt(now)).containsExactly(1);
+    }
+
+    @Test
+    @Timeout(300)
+    void throttlesABaseAndCountsItIfItIsGivenUp() throws Exception {
+        writeSSTableLargerThanTheBacklogLimit();
+        configure();
+        settings.put("backup_throughput", "4KiB/s"); // eight minutes for the base
+        start("data");
+        while (metric("uploaded_bytes_total") < 4096) {
+            LockSupport.parkNanos(1_000_000);
+        }
+        var _ = tick();
+        execute("TRUNCATE ks.t"); // deletes the SSTable, as a compaction would
+        archiver().check().join();
+
+        assertThat(metric("abandoned_bases_total")).isEqualTo(1);
+        insert(1);
+        archiveNow();
+        assertThat(keysAt(now)).containsExactly(1);
+    }
+
+    /// On a node that does not archive yet.
+    private void writeSSTableLargerThanTheBacklogLimit() throws IOException {
+        settings.put("archive_max_backlog", "1MiB");
+        settings.remove("backup_location");
+        startWithTable();
+        execute("ALTER TABLE ks.t WITH compression = {'enabled': false}");
+        for (int k = 10; k < 20; k++) {
+            execute("INSERT INTO ks.t (k, v) VALUES (%d, '%s')".formatted(k, "x".repeat(200_000)));
+        }
+        table().flush().join();
     }
 
     @Test

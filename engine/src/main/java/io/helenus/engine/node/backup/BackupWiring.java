@@ -35,9 +35,11 @@ public final class BackupWiring implements AutoCloseable {
     private record Wired(BackupService service, Settings settings, ExecutorService workers) {}
 
     /// @param location null without `backup_location`
+    /// @param archive null if the node does not archive
     /// @param isUp whether the failure detector considers another node up
     public BackupWiring(
             @Nullable NodeLocation location,
+            @Nullable NodeArchive archive,
             ClusterMetadata cluster,
             StorageEngine storage,
             Predicate<Endpoint> isUp,
@@ -57,7 +59,7 @@ public final class BackupWiring implements AutoCloseable {
                         location.encryption(),
                         cluster,
                         storage,
-                        new Throttle(settings.backupBytesPerSecond(), System::nanoTime, timer),
+                        archive == null ? newThrottle(location, timer) : archive.throttle(),
                         workers,
                         isUp,
                         System::nanoTime,
@@ -65,6 +67,10 @@ public final class BackupWiring implements AutoCloseable {
                         NodeLocation::sleep,
                         UUID::randomUUID);
         wired = new Wired(new BackupService(environment), settings, workers);
+    }
+
+    static Throttle newThrottle(NodeLocation location, Timer timer) {
+        return new Throttle(location.settings().backupBytesPerSecond(), System::nanoTime, timer);
     }
 
     /// Registers the verb.

@@ -12,6 +12,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.storage.StorageEngine;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -33,6 +34,7 @@ public final class NodeArchive implements AutoCloseable {
     private final ArchiveOptions options;
     private final ClusterMetadata cluster;
     private final ExecutorService threads;
+    private final Throttle throttle;
     private final ArchiveEnvironment environment;
     private final ArchiveReader reader;
     private volatile @Nullable Archiver archiver;
@@ -50,12 +52,14 @@ public final class NodeArchive implements AutoCloseable {
         threads =
                 Executors.newCachedThreadPool(
                         NodeThreads.factory("helenus-archive")); // at most one for each worker
+        throttle = BackupWiring.newThrottle(location, timer);
         ArchiveStore store = new ArchiveStore(location.store(), location.encryption());
         environment =
                 new ArchiveEnvironment(
                         store,
                         location.objects(),
                         location.uploader(),
+                        throttle::charge,
                         storage,
                         directory,
                         cluster.hostId(),
@@ -101,6 +105,11 @@ public final class NodeArchive implements AutoCloseable {
 
     public ClusterArchiveSync clusterSync() {
         return Objects.requireNonNull(sync);
+    }
+
+    /// Backups share it, so that `backup_throughput` limits the sum.
+    Throttle throttle() {
+        return throttle;
     }
 
     public ArchiveReader reader() {
