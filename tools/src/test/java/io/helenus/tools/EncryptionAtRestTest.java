@@ -246,7 +246,7 @@ class EncryptionAtRestTest {
                                     file.toString()))
                     .isEqualTo(at == 14 ? 0 : 1);
             assertThat(console.out())
-                    .containsPattern((at == 14 ? "999" : "[78][0-9][0-9]") + " entries saved");
+                    .containsPattern((at == 14 ? "999" : "9[0-8][0-9]") + " entries saved");
             assertThat(plainFiles("saved" + at)).isEmpty();
         }
     }
