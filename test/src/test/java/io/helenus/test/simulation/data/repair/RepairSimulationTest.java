@@ -56,8 +56,8 @@ final class RepairSimulationTest {
                         1,
                         "a read does not ask for old tombstones",
                         "coordinator/read/ReplicaReadMerger.java",
-                        "if (mayLackTombstones) {",
-                        "if (false) {"),
+                        "!result.question().grace().isEndless()",
+                        "false"),
                 bug(
                         2,
                         "repair does not copy old tombstones",
@@ -80,7 +80,7 @@ final class RepairSimulationTest {
                         1,
                         "incremental repair overlooks new SSTables",
                         "storage/verification/ChangedTokens.java",
-                        "sstable.arrivals().hasAnyAfter(range.mark())",
+                        "range.lacks(sstable)",
                         "false"),
                 bug(
                         1,
