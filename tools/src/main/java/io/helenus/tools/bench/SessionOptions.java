@@ -5,15 +5,16 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
 import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
 import io.helenus.shell.ClientSecurity;
-import io.helenus.shell.PasswordArgument;
 import io.helenus.tools.bench.workload.BenchException;
 import io.helenus.tools.client.DriverSessions;
 import io.helenus.tools.client.HostAddress;
+import io.helenus.tools.client.LoginOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options that configure the driver's session.
@@ -31,38 +32,7 @@ final class SessionOptions {
                     "Any node of the cluster (default: the hostname in --cqlshrc, or 127.0.0.1:9042).")
     private @Nullable String host;
 
-    @Option(
-            names = {"-u", "--username"},
-            paramLabel = "NAME",
-            description =
-                    "The role to log in as (default: $HELENUS_USERNAME, or the credentials file).")
-    private @Nullable String username;
-
-    @Option(
-            names = {"-p", "--password"},
-            paramLabel = "TEXT",
-            parameterConsumer = PasswordArgument.class,
-            description =
-                    "Its password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
-    private @Nullable String password;
-
-    @Option(
-            names = "--ssl",
-            description = "Use TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
-    private boolean ssl;
-
-    @Option(
-            names = "--cqlshrc",
-            paramLabel = "FILE",
-            description =
-                    "Take the host, credentials and TLS settings from this configuration file of the shell.")
-    private @Nullable String cqlshrc;
-
-    @Option(
-            names = "--credentials",
-            paramLabel = "FILE",
-            description = "A credentials file of the shell.")
-    private @Nullable String credentials;
+    @Mixin private LoginOptions login = new LoginOptions();
 
     @Option(
             names = "--consistency",
@@ -111,21 +81,16 @@ final class SessionOptions {
 
     /// @throws IllegalArgumentException if the host is invalid
     InetSocketAddress address() {
-        String configured = host == null && cqlshrc != null ? ClientSecurity.hostIn(cqlshrc) : host;
         return HostAddress.parse(
                 "--host",
-                configured == null ? "127.0.0.1" : configured,
+                host == null ? login.defaultHost() : host,
                 CQL_PORT,
                 IllegalArgumentException::new);
     }
 
     /// Reads the configuration files, and may prompt for the password.
     CqlSession connect(InetSocketAddress node, Consumer<String> warnings) {
-        ClientSecurity security =
-                ClientSecurity.forTool(
-                        new ClientSecurity.Given(username, password, ssl, cqlshrc, credentials),
-                        node.getHostString(),
-                        warnings);
+        ClientSecurity security = login.security(node, warnings);
         try {
             return DriverSessions.connect(node, security, timeout, this::configure);
         } catch (IOException e) {

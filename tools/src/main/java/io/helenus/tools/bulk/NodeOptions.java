@@ -1,12 +1,13 @@
 package io.helenus.tools.bulk;
 
 import io.helenus.shell.ClientSecurity;
-import io.helenus.shell.PasswordArgument;
 import io.helenus.shell.ShellOptions.InvalidOptionException;
 import io.helenus.tools.client.HostAddress;
+import io.helenus.tools.client.LoginOptions;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The options that say which node is meant, and how patient one is with it.
@@ -29,38 +30,7 @@ final class NodeOptions {
                             + "minute if the node is down).")
     private int retries = 10;
 
-    @Option(
-            names = {"-u", "--username"},
-            paramLabel = "NAME",
-            description =
-                    "The role to log in as (default: $HELENUS_USERNAME, or the credentials file).")
-    private @Nullable String username;
-
-    @Option(
-            names = {"-p", "--password"},
-            paramLabel = "TEXT",
-            parameterConsumer = PasswordArgument.class,
-            description =
-                    "Its password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
-    private @Nullable String password;
-
-    @Option(
-            names = "--ssl",
-            description = "Use TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
-    private boolean ssl;
-
-    @Option(
-            names = "--cqlshrc",
-            paramLabel = "FILE",
-            description =
-                    "Take the host, credentials and TLS settings from this configuration file of the shell.")
-    private @Nullable String cqlshrc;
-
-    @Option(
-            names = "--credentials",
-            paramLabel = "FILE",
-            description = "A credentials file of the shell.")
-    private @Nullable String credentials;
+    @Mixin private LoginOptions login = new LoginOptions();
 
     /// @param portDefault where the host does not say
     /// @throws picocli.CommandLine.ParameterException if something is wrong
@@ -74,10 +44,7 @@ final class NodeOptions {
     /// Reads the configuration files, and may prompt for the password.
     ClientSecurity security(InetSocketAddress node, PrintWriter err, InputOptions.Usage usage) {
         try {
-            return ClientSecurity.forTool(
-                    new ClientSecurity.Given(username, password, ssl, cqlshrc, credentials),
-                    node.getHostString(),
-                    err::println);
+            return login.security(node, err::println);
         } catch (InvalidOptionException e) {
             throw wrong(e, usage);
         }
@@ -95,12 +62,7 @@ final class NodeOptions {
 
     /// These options for another command line, without the password.
     String arguments() {
-        return "--host "
-                + host()
-                + (username == null ? "" : " -u " + username)
-                + (ssl ? " --ssl" : "")
-                + (cqlshrc == null ? "" : " --cqlshrc " + cqlshrc)
-                + (credentials == null ? "" : " --credentials " + credentials);
+        return "--host " + host() + login.arguments();
     }
 
     InetSocketAddress address(int portDefault, InputOptions.Usage usage) {
@@ -113,8 +75,7 @@ final class NodeOptions {
 
     private String host() {
         if (host == null) {
-            String configured = cqlshrc == null ? null : ClientSecurity.hostIn(cqlshrc);
-            host = configured == null ? "127.0.0.1" : configured;
+            host = login.defaultHost();
         }
         return host;
     }
