@@ -27,7 +27,7 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Uploads, references and garbage collection in a directory. Races are forced by running one side in the middle of a
+/// Uploads, references and garbage collection in a directory. Races are staged by running one side in the middle of a
 /// store operation of the other.
 final class SSTableObjectsTest {
     @TempDir private Path directory;
