@@ -17,14 +17,19 @@ public final class FeatureLevel {
     /// Every node supports internode version 5, backups and cold storage.
     public static final int FOUR = 4;
 
+    /// Every node supports internode version 6, change feeds, transactions and siblings.
+    public static final int FIVE = 5;
+
     /// The highest level that this release supports.
-    public static final int CURRENT = FOUR;
+    public static final int CURRENT = FIVE;
 
     private FeatureLevel() {}
 
     /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
     public static int messagingVersion(int level) {
-        if (level >= FOUR) {
+        if (level >= FIVE) {
+            return MessagingVersion.V6;
+        } else if (level >= FOUR) {
             return MessagingVersion.V5;
         } else if (level >= THREE) {
             return MessagingVersion.V4;

@@ -15,11 +15,14 @@ public final class MessagingVersion {
     /// Adds the selected columns to a read, and the verbs of backups.
     public static final int V5 = 5;
 
+    /// Adds the verbs of change feeds, transactions and siblings.
+    public static final int V6 = 6;
+
     /// The oldest version that this release supports.
     public static final int OLDEST = V2;
 
     /// The newest version that this release supports.
-    public static final int CURRENT = V5;
+    public static final int CURRENT = V6;
 
     private MessagingVersion() {}
 
