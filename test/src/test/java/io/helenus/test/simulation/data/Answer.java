@@ -9,9 +9,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What a node has answered: rows of whole numbers, and where the next page begins.
+///
+/// @param values the same rows as they were serialized
 @SuppressWarnings("ArrayRecordComponent")
 public // compared as texts
-record Answer(List<long[]> rows, byte @Nullable [] next) {
+record Answer(List<long[]> rows, List<byte[][]> values, byte @Nullable [] next) {
     public static final long NULL = Long.MIN_VALUE;
     private static final int HAS_MORE_PAGES = 2;
 
@@ -22,7 +24,7 @@ record Answer(List<long[]> rows, byte @Nullable [] next) {
     static Answer decode(byte[] body) {
         ResultReader reader = new ResultReader(body, 0);
         if (reader.int32() != ResultKind.ROWS) {
-            return new Answer(List.of(), null);
+            return new Answer(List.of(), List.of(), null);
         }
         ResultReader head = new ResultReader(body, Integer.BYTES);
         boolean hasMore = (head.int32() & HAS_MORE_PAGES) != 0;
@@ -31,14 +33,18 @@ record Answer(List<long[]> rows, byte @Nullable [] next) {
         reader.metadata((_, _) -> {});
         int count = reader.int32();
         List<long[]> rows = new ArrayList<>(count);
+        List<byte[][]> values = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             long[] row = new long[columns];
+            byte[][] serialized = new byte[columns][];
             for (int j = 0; j < columns; j++) {
-                row[j] = number(reader.bytes());
+                serialized[j] = reader.bytes();
+                row[j] = number(serialized[j]);
             }
             rows.add(row);
+            values.add(serialized);
         }
-        return new Answer(rows, next);
+        return new Answer(rows, values, next);
     }
 
     private static long number(byte @Nullable [] value) {
@@ -50,6 +56,19 @@ record Answer(List<long[]> rows, byte @Nullable [] next) {
             case Integer.BYTES -> ByteBuffer.wrap(value).getInt();
             default -> ByteBuffer.wrap(value).getLong();
         };
+    }
+
+    /// The value of a `list<int>`; empty for null.
+    public List<Integer> list(int row, int column) {
+        byte[] value = values.get(row)[column];
+        List<Integer> list = new ArrayList<>();
+        // The count comes first, and each element follows its length.
+        for (int at = 2 * Integer.BYTES;
+                value != null && at < value.length;
+                at += 2 * Integer.BYTES) {
+            list.add(ByteBuffer.wrap(value).getInt(at));
+        }
+        return list;
     }
 
     /// Of a conditional write.

@@ -68,7 +68,8 @@ public abstract class Clients {
     /// Waits for what nodes have still to do with their writes, when all have their answers and see each other.
     void settle(QuietReader quiet) {}
 
-    public abstract void requireEqualReplicas(QuietReader reader, String when);
+    /// Does nothing for clients that promise nothing about single replicas.
+    public void requireEqualReplicas(QuietReader reader, String when) {}
 
     /// Reads from all replicas what is there in the end, when all is quiet.
     public abstract void checkEnd(QuietReader reader);
