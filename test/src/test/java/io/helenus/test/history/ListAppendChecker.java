@@ -78,12 +78,13 @@ public final class ListAppendChecker {
 
     /// Links each operation only to the latest ones that ended before it began. The other edges follow from these.
     private void addRealTime() {
-        List<Integer> byBegin = sorted(committed.stream(), Comparator.comparing(Operation::begun));
+        List<Integer> byBegin =
+                sorted(committed.stream(), Comparator.comparingLong(Operation::begun));
         List<Integer> byEnd =
                 sorted(
                         committed.stream()
                                 .filter(i -> history.get(i).outcome() == Outcome.COMMITTED),
-                        Comparator.comparing(Operation::ended));
+                        Comparator.comparingLong(Operation::ended));
         Set<Integer> latest = new LinkedHashSet<>();
         int next = 0;
         for (int later : byBegin) {
