@@ -1,5 +1,6 @@
 package io.helenus.cql;
 
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.Condition;
@@ -53,6 +54,7 @@ public final class CqlFormatter {
             case Select select -> select(select);
             case Modification modification -> modification(modification);
             case Batch batch -> batch(batch);
+            case Transaction transaction -> transaction(transaction);
             case Explain(boolean analyze, CqlStatement explained) -> {
                 out.add("EXPLAIN ").addIf(analyze, "ANALYZE ");
                 statement(explained);
@@ -74,8 +76,11 @@ public final class CqlFormatter {
     private void select(Select select) {
         out.add("SELECT ").addIf(select.json(), "JSON ").addIf(select.distinct(), "DISTINCT ");
         selection(select.selection());
-        out.add(" FROM ").name(select.table());
+        Select.Changes changes = select.changes();
+        out.add(" FROM ").addIf(changes != null, "CHANGES OF ").name(select.table());
+        optional(" SINCE ", changes == null ? null : changes.since());
         where(select.where());
+        out.addIf(changes != null && changes.heartbeat(), " WITH HEARTBEAT");
         if (!select.groupBy().isEmpty()) {
             out.add(" GROUP BY ").list(select.groupBy(), ", ", out::term);
         }
@@ -205,6 +210,8 @@ public final class CqlFormatter {
         optional(using.timestamp() == null ? " USING TTL " : " AND TTL ", using.ttl());
         boolean isFirst = using.timestamp() == null && using.ttl() == null;
         optional(isFirst ? " USING TIMEOUT " : " AND TIMEOUT ", using.timeout());
+        isFirst &= using.timeout() == null;
+        optional(isFirst ? " USING CONTEXT " : " AND CONTEXT ", using.context());
     }
 
     private void assignment(Modification.Assignment assignment) {
@@ -258,12 +265,53 @@ public final class CqlFormatter {
         out.addIf(batch.kind() != Batch.Kind.LOGGED, batch.kind().name() + " ");
         out.add("BATCH");
         using(batch.using());
-        for (Modification modification : batch.statements()) {
+        modifications(batch.statements());
+        out.add(" APPLY BATCH");
+    }
+
+    private void modifications(List<Modification> modifications) {
+        for (Modification modification : modifications) {
             out.add(" ");
             modification(modification);
             out.add(";");
         }
-        out.add(" APPLY BATCH");
+    }
+
+    private void transaction(Transaction transaction) {
+        out.add("BEGIN TRANSACTION");
+        optional(" USING REQUEST TOKEN ", transaction.requestToken());
+        boolean isFirst = transaction.requestToken() == null;
+        optional(isFirst ? " USING TIMEOUT " : " AND TIMEOUT ", transaction.timeout());
+        for (Transaction.Let let : transaction.lets()) {
+            out.add(" LET ").name(let.name()).add(" = (");
+            select(let.select());
+            out.add(");");
+        }
+        switch (transaction.returning()) {
+            case null -> {}
+            case Transaction.Rows(Select select) -> {
+                out.add(" ");
+                select(select);
+                out.add(";");
+            }
+            case Transaction.References(List<Select.Selector> selectors) ->
+                    out.add(" SELECT ").list(selectors, ", ", this::selector).add(";");
+        }
+        boolean isConditional = !transaction.conditions().isEmpty();
+        if (isConditional) {
+            out.add(" IF ").list(transaction.conditions(), " AND ", this::predicate).add(" THEN");
+        }
+        modifications(transaction.writes());
+        out.addIf(isConditional, " END IF").add(" COMMIT TRANSACTION");
+    }
+
+    private void predicate(Transaction.Predicate predicate) {
+        switch (predicate) {
+            case Transaction.Compare(Term left, var operator, Term right) ->
+                    out.term(left).add(" " + operator.symbol() + " ").term(right);
+            case Transaction.IsNull(Term term, boolean negated) ->
+                    out.term(term).add(negated ? " IS NOT NULL" : " IS NULL");
+        }
     }
 
     // Descriptions

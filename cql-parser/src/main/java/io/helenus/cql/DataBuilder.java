@@ -1,5 +1,7 @@
 package io.helenus.cql;
 
+import org.antlr.v4.runtime.tree.ParseTree;
+import org.antlr.v4.runtime.ParserRuleContext;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.ComparisonOperator;
 import io.helenus.cql.ast.Condition;
@@ -34,9 +36,22 @@ final class DataBuilder {
     // Reading
 
     Select select(CqlGrammar.SelectContext context) {
-        Select.Selection selection = selection(context.selection());
+        return select(context.projection(), context.source());
+    }
+
+    Select select(CqlGrammar.ProjectionContext projection, CqlGrammar.SourceContext context) {
+        Select.Selection selection = selection(projection.selection());
         QualifiedName table = terms.tableName(context.tableName());
-        List<Relation> where = where(context.where());
+        // SINCE stands before or after WHERE, and markers are numbered in the order of the text.
+        Term since = Term.NULL;
+        List<Relation> where = List.of();
+        for (ParseTree clause : context.children) {
+            if (clause instanceof CqlGrammar.SinceContext start) {
+                since = terms.value(start.term());
+            } else if (clause instanceof CqlGrammar.WhereContext relations) {
+                where = where(relations);
+            }
+        }
         List<Term> groupBy = new ArrayList<>();
         if (context.groupBy() != null) {
             for (TermContext group : context.groupBy().term()) {
@@ -53,8 +68,8 @@ final class DataBuilder {
                         : terms.intValue(context.perPartitionLimit);
         @Nullable Term limit = context.limit == null ? null : terms.intValue(context.limit);
         return new Select(
-                context.SELECT_JSON() != null,
-                context.SELECT_DISTINCT() != null,
+                projection.SELECT_JSON() != null,
+                projection.SELECT_DISTINCT() != null,
                 selection,
                 table,
                 where,
@@ -63,10 +78,11 @@ final class DataBuilder {
                 perPartitionLimit,
                 limit,
                 context.ALLOW() != null,
-                context.timeout() == null ? null : timeout(context.timeout()));
+                context.timeout() == null ? null : timeout(context.timeout()),
+                context.CHANGES() == null ? null : new Select.Changes(since, context.HEARTBEAT() != null));
     }
 
-    private Term timeout(CqlGrammar.TimeoutContext context) {
+    Term timeout(CqlGrammar.TimeoutContext context) {
         return context.bindMarker() == null
                 ? TermBuilder.literal(context.DURATION_VALUE().getSymbol(), null)
                 : terms.bindMarker(context.bindMarker());
@@ -178,7 +194,7 @@ final class DataBuilder {
         return key == null ? ComparisonOperator.CONTAINS : ComparisonOperator.CONTAINS_KEY;
     }
 
-    private static ComparisonOperator comparator(CqlGrammar.ComparatorContext context) {
+    static ComparisonOperator comparator(CqlGrammar.ComparatorContext context) {
         return switch (context.getStart().getType()) {
             case CqlGrammar.EQ -> ComparisonOperator.EQ;
             case CqlGrammar.LT -> ComparisonOperator.LT;
@@ -202,20 +218,13 @@ final class DataBuilder {
     private Modification insert(CqlGrammar.InsertContext context) {
         QualifiedName table = terms.tableName(context.tableName());
         boolean ifNotExists = context.IF() != null;
-        if (context.jsonValue() == null) {
+        if (context.stringValue() == null) {
             List<Identifier> columns = terms.identifiers(context.identifiers());
             List<Term> values = terms.values(context.terms());
             return new Modification.Insert(
                     table, columns, values, ifNotExists, using(context.using()));
         }
-        CqlGrammar.JsonValueContext json = context.jsonValue();
-        Term value =
-                json.bindMarker() == null
-                        ? new Term.Literal(
-                                Term.Kind.STRING,
-                                Syntax.string(json.getStart()),
-                                Syntax.position(json.getStart()))
-                        : terms.bindMarker(json.bindMarker());
+        Term value = terms.stringValue(context.stringValue());
         boolean defaultUnset = context.UNSET() != null;
         return new Modification.InsertJson(
                 table, value, defaultUnset, ifNotExists, using(context.using()));
@@ -228,17 +237,24 @@ final class DataBuilder {
         Map<Integer, Term> byKeyword = new HashMap<>();
         for (CqlGrammar.UsingItemContext item : context.usingItem()) {
             Term value =
-                    item.timeout() == null
-                            ? terms.intValue(item.intValue())
-                            : timeout(item.timeout());
+                    switch (item.getStart().getType()) {
+                        case CqlGrammar.TIMEOUT -> timeout(item.timeout());
+                        case CqlGrammar.CONTEXT -> terms.value(item.term());
+                        default -> terms.intValue(item.intValue());
+                    };
             if (byKeyword.put(item.getStart().getType(), value) != null) {
-                throw Syntax.error(item.getStart(), "USING names one thing twice");
+                throw repeatedInUsing(item);
             }
         }
         return new Using(
                 byKeyword.get(CqlGrammar.TIMESTAMP),
                 byKeyword.get(CqlGrammar.TTL),
-                byKeyword.get(CqlGrammar.TIMEOUT));
+                byKeyword.get(CqlGrammar.TIMEOUT),
+                byKeyword.get(CqlGrammar.CONTEXT));
+    }
+
+    static CqlSyntaxException repeatedInUsing(ParserRuleContext item) {
+        return Syntax.error(item.getStart(), "USING names one thing twice");
     }
 
     private Modification.Update update(CqlGrammar.UpdateContext context) {

@@ -47,6 +47,8 @@ final class OperandBuilder {
         if (negations > 0 && isNumberTouching(signs.getLast().getSymbol())) {
             negations--;
             term = TermBuilder.literal(context.atom().getStart(), signs.getLast().getSymbol());
+        } else if (terms.isReference(context)) {
+            term = accessed(terms, terms.atom(context.atom(), true), context.access());
         } else {
             term = hinted();
         }

@@ -31,6 +31,8 @@ final class StatementBuilder {
             case CqlGrammar.ModificationContext modification -> data.modification(modification);
             case CqlGrammar.SelectContext select -> data.select(select);
             case CqlGrammar.BatchContext batch -> data.batch(batch);
+            case CqlGrammar.TransactionContext transaction ->
+                    new TransactionBuilder(terms, data).build(transaction);
             case CqlGrammar.ExplainContext explain ->
                     new Explain(
                             explain.ANALYZE() != null,

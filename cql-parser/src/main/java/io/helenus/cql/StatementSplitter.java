@@ -6,7 +6,7 @@ import java.util.List;
 import org.antlr.v4.runtime.Token;
 
 /// Cuts a script, or what was typed so far, into statements at their semicolons. Semicolons in
-/// strings, quoted names, comments and `$$` texts do not count, nor do those inside a batch.
+/// strings, quoted names, comments and `$$` texts do not count, nor do those inside a batch or transaction.
 /// Whether a statement is right is not asked: a wrong one ends at its semicolon, too.
 public final class StatementSplitter {
     private StatementSplitter() {}
@@ -40,6 +40,8 @@ public final class StatementSplitter {
         STATEMENT,
         /// A batch that lacks its APPLY BATCH.
         BATCH,
+        /// A transaction that lacks its COMMIT TRANSACTION.
+        TRANSACTION,
         /// A string that lacks its closing quote.
         STRING,
         /// A string that lacks its closing `$$`.
@@ -62,7 +64,7 @@ public final class StatementSplitter {
             if (token.getChannel() != Token.DEFAULT_CHANNEL) {
                 continue; // a comment
             }
-            if (token.getType() == CqlTokens.SEMICOLON && !words.inBatch()) {
+            if (token.getType() == CqlTokens.SEMICOLON && words.block == Open.STATEMENT) {
                 if (start >= 0) {
                     statements.add(new Statement(text.substring(start, end), start, end));
                 }
@@ -84,8 +86,10 @@ public final class StatementSplitter {
     private static final class Words {
         private int count;
         private boolean begins;
-        private boolean isBatch;
-        private boolean isApplied;
+
+        /// The batch or transaction that is open; otherwise `STATEMENT`.
+        private Open block = Open.STATEMENT;
+
         private int previous;
 
         void add(int type) {
@@ -93,15 +97,21 @@ public final class StatementSplitter {
                 return; // a batch may follow
             }
             begins = count == 0 ? type == CqlTokens.BEGIN : begins;
-            // BEGIN BATCH, or BEGIN, a kind, and BATCH
-            isBatch |= begins && type == CqlTokens.BATCH && (count == 1 || count == 2);
-            isApplied |= isBatch && type == CqlTokens.BATCH && previous == CqlTokens.APPLY;
+            if (type == CqlTokens.BATCH) {
+                if (block == Open.BATCH && previous == CqlTokens.APPLY) {
+                    block = Open.STATEMENT;
+                } else if (begins && count <= 2) { // BEGIN BATCH, or BEGIN, a kind, and BATCH
+                    block = Open.BATCH;
+                }
+            } else if (type == CqlTokens.TRANSACTION) {
+                if (block == Open.TRANSACTION && previous == CqlTokens.COMMIT) {
+                    block = Open.STATEMENT;
+                } else if (begins && count == 1) {
+                    block = Open.TRANSACTION;
+                }
+            }
             previous = type;
             count++;
-        }
-
-        boolean inBatch() {
-            return isBatch && !isApplied;
         }
 
         Open open() {
@@ -110,7 +120,7 @@ public final class StatementSplitter {
                 case CqlTokens.UNFINISHED_DOLLAR -> Open.DOLLAR_STRING;
                 case CqlTokens.UNFINISHED_NAME -> Open.NAME;
                 case CqlTokens.UNFINISHED_COMMENT -> Open.COMMENT;
-                default -> inBatch() ? Open.BATCH : Open.STATEMENT;
+                default -> block;
             };
         }
     }

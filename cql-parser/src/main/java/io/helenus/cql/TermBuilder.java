@@ -31,6 +31,7 @@ final class TermBuilder {
     private final List<Term.BindMarker> bindMarkers = new ArrayList<>();
     private final int nestingMax;
     private int nesting;
+    private boolean allowsReferences;
 
     TermBuilder(int nestingMax) {
         this.nestingMax = nestingMax;
@@ -38,6 +39,20 @@ final class TermBuilder {
 
     List<Term.BindMarker> bindMarkers() {
         return bindMarkers;
+    }
+
+    /// From here on a value may be a reference to a row of a transaction.
+    void allowReferences() {
+        allowsReferences = true;
+    }
+
+    /// Whether the operand is a reference `row.column…` at a position where one is allowed.
+    boolean isReference(OperandContext context) {
+        return allowsReferences
+                && context.atom() instanceof CqlGrammar.ColumnAtomContext
+                && context.parentheses().isEmpty()
+                && !context.access().isEmpty()
+                && context.access(0).DOT() != null;
     }
 
     // Names
@@ -453,6 +468,13 @@ final class TermBuilder {
                         Syntax.position(start));
         bindMarkers.add(marker);
         return marker;
+    }
+
+    /// A STRING literal or a marker.
+    Term stringValue(CqlGrammar.StringValueContext context) {
+        return context.bindMarker() == null
+                ? literal(context.getStart(), null)
+                : bindMarker(context.bindMarker());
     }
 
     /// An INTEGER literal or a marker.

@@ -73,6 +73,7 @@ class CqlWordsTest {
                         null,
                         null,
                         false,
+                        null,
                         null);
         String quoted = "SELECT \"%1$s\" AS \"%1$s\" FROM \"%1$s\".\"%1$s\"".formatted(lower);
         assertThat(CqlParser.parse(quoted)).isEqualTo(expected);
@@ -91,6 +92,11 @@ class CqlWordsTest {
                             "SELECT * FROM t WHERE (%1$s) = (1) ORDER BY %1$s",
                             "SELECT * FROM t WHERE token(%1$s) > 1 GROUP BY %1$s",
                             "CREATE INDEX %1$s ON %1$s (%1$s)",
+                            "SELECT * FROM CHANGES OF %1$s SINCE :%1$s WHERE %1$s = 1",
+                            "BEGIN TRANSACTION LET %1$s = (SELECT %1$s FROM %1$s); SELECT %1$s.%1$s;"
+                                    + " IF %1$s IS NULL AND 1 < %1$s.%1$s THEN UPDATE %1$s"
+                                    + " SET %1$s = %1$s + %1$s.%1$s WHERE %1$s = 1;"
+                                    + " END IF COMMIT TRANSACTION",
                             "CREATE ROLE %1$s",
                             "GRANT %1$s TO %1$s")
                     .map(shape -> shape.formatted(word))

@@ -1,5 +1,6 @@
 package io.helenus.cql;
 
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.ClusteringOrder;
@@ -58,7 +59,7 @@ final class StatementGenerator extends TermGenerator {
                                     chance(50),
                                     chance(50) ? select() : chance(50) ? modification() : batch());
             case 3, 4 -> modification();
-            case 5 -> batch();
+            case 5 -> chance(50) ? batch() : transaction();
             case 6 -> chance(30) ? serviceLevel() : auth();
             case 7 ->
                     chance(50)
@@ -74,10 +75,12 @@ final class StatementGenerator extends TermGenerator {
     // Data
 
     private Select select() {
+        Select.Selection selection = selection();
+        Select.Changes changes = maybe(10, () -> new Select.Changes(value(), chance(50)));
         return new Select(
                 chance(20),
                 chance(20),
-                selection(),
+                selection,
                 qualified(),
                 some(0, 3, this::relation),
                 some(0, 2, this::selected),
@@ -85,7 +88,8 @@ final class StatementGenerator extends TermGenerator {
                 maybe(20, this::intValue),
                 maybe(20, this::intValue),
                 chance(20),
-                maybe(20, this::timeout));
+                maybe(20, this::timeout),
+                changes);
     }
 
     private Term timeout() {
@@ -187,7 +191,7 @@ final class StatementGenerator extends TermGenerator {
     private Using using(boolean withTtl) {
         Term timestamp = maybe(20, this::intValue);
         return new Using(
-                timestamp, withTtl ? maybe(20, this::intValue) : null, maybe(20, this::timeout));
+                timestamp, withTtl ? maybe(20, this::intValue) : null, maybe(20, this::timeout), maybe(10, this::value));
     }
 
     private List<Modification.Assignment> assignments() {
@@ -243,6 +247,39 @@ final class StatementGenerator extends TermGenerator {
         Batch.Kind kind = one(Batch.Kind.class);
         Using using = using(true);
         return new Batch(kind, using, some(0, 3, this::modification));
+    }
+
+    private Transaction transaction() {
+        return new Transaction(
+                maybe(30, this::marker),
+                maybe(20, this::timeout),
+                some(0, 2, () -> new Transaction.Let(name(), select())),
+                maybe(60, this::returning),
+                some(0, 2, this::predicate),
+                some(0, 2, this::modification));
+    }
+
+    private Transaction.Returning returning() {
+        return chance(50)
+                ? new Transaction.Rows(select())
+                : new Transaction.References(
+                        some(1, 3, () -> new Select.Selector(reference(), maybe(30, this::name))));
+    }
+
+    private Transaction.Predicate predicate() {
+        return chance(30)
+                ? new Transaction.IsNull(reference(), chance(50))
+                : new Transaction.Compare(
+                        reference(), one(SYMBOLS), chance(50) ? reference() : value());
+    }
+
+    private Term reference() {
+        Term row = new Term.Column(name());
+        return switch (random.nextInt(4)) {
+            case 0 -> row;
+            case 1 -> new Term.Element(new Term.Field(row, name()), value());
+            default -> new Term.Field(row, name());
+        };
     }
 
     private Describe describe() {

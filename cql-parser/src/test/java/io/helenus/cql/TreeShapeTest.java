@@ -265,7 +265,7 @@ class TreeShapeTest {
                         "DELETE a, b[1] FROM ks.t USING TIMESTAMP ? WHERE a = 1 IF b.a IN (1)",
                         new Modification.Delete(
                                 t,
-                                new Using(marker(0, null), null, null),
+                                new Using(marker(0, null), null, null, null),
                                 List.of(
                                         new Modification.DeleteColumn(a),
                                         new Modification.DeleteElement(b, integer("1"))),
@@ -281,7 +281,7 @@ class TreeShapeTest {
                         "BEGIN COUNTER BATCH USING TIMESTAMP 5 APPLY BATCH",
                         new Batch(
                                 Batch.Kind.COUNTER,
-                                new Using(integer("5"), null, null),
+                                new Using(integer("5"), null, null, null),
                                 List.of())),
                 new Statement(
                         "CREATE TABLE IF NOT EXISTS ks.t (a int PRIMARY KEY, b text STATIC MASKED"

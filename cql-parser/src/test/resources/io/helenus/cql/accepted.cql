@@ -535,3 +535,17 @@ UPDATE t SET a = 1 WHERE k = 1 IF contains CONTAINS KEY (1) AND l CONTAINS KEY -
 SELECT {(a): f(1)}, {(a): ks.f(1)}, {(a) :x: 1}, {(a) :x.b} FROM t
 SELECT {1: 2, (a.b): c / (tuple<int>) :x}, {1: 2, (a): (list<int>) :x} FROM t
 SELECT {1: 2, (a): b}, {1: 2, (a) :x: b}, {1: 2, ('c') (a): b / 2, (a): [b, c]}, {1: 2, (a) :x}, {(a): b, c: 2} FROM t
+
+# change feeds, contexts, transactions
+SELECT p, operation(), position() FROM CHANGES OF ks.t SINCE ?
+SELECT * FROM CHANGES OF t
+SELECT * FROM CHANGES OF t SINCE (timestamp) '2030-01-01' WHERE token(p) > ? WITH HEARTBEAT LIMIT 10
+SELECT * FROM CHANGES OF changes WHERE since = 1 SINCE null
+SELECT since FROM changes WHERE context = 1
+INSERT INTO t (a) VALUES (1) USING CONTEXT 0x01 AND TTL 5
+UPDATE t USING CONTEXT ? SET a = 1 WHERE k = 1
+DELETE FROM t USING TIMEOUT 1s AND CONTEXT :context WHERE k = 1
+BEGIN TRANSACTION COMMIT TRANSACTION
+BEGIN TRANSACTION SELECT * FROM t WHERE k = 1; COMMIT TRANSACTION;
+BEGIN TRANSACTION USING REQUEST TOKEN ? AND TIMEOUT 5s INSERT INTO t (k) VALUES (?); COMMIT TRANSACTION
+BEGIN TRANSACTION LET a = (SELECT * FROM t WHERE k = ? LIMIT 1); SELECT applied(), a.m['x'] AS x, a.u.f; IF a IS NOT NULL AND ? <= a.v THEN UPDATE t SET v = v - a.v, w = -a.v * 2, l += [a.v] WHERE k = ?; DELETE FROM t WHERE k = 2; END IF COMMIT TRANSACTION

@@ -154,7 +154,11 @@ BEGIN BATCH ; APPLY BATCH ## line 1:12 mismatched input ';', expected APPLY, DEL
 BEGIN BATCH INSERT INTO t (a) VALUES (1);; APPLY BATCH ## line 1:41 mismatched input ';', expected APPLY, DELETE, INSERT or UPDATE
 BEGIN BATCH BEGIN BATCH APPLY BATCH APPLY BATCH ## line 1:12 mismatched input 'BEGIN', expected APPLY, DELETE, INSERT, UPDATE or USING
 APPLY BATCH ## line 1:0 no viable alternative at input 'APPLY', expected ADD, ALTER, ATTACH, BEGIN, CREATE, DELETE, DESC, DESCRIBE, DETACH or others
-BEGIN TRANSACTION COMMIT TRANSACTION ## line 1:6 mismatched input 'TRANSACTION', expected BATCH, UNLOGGED or COUNTER
+BEGIN TRANSACTION COMMIT ## line 1:24 mismatched input '<EOF>', expected TRANSACTION
+BEGIN TRANSACTION SELECT *; COMMIT TRANSACTION ## line 1:18 a SELECT with *, JSON or DISTINCT needs a FROM clause
+BEGIN TRANSACTION USING REQUEST TOKEN 'a' AND REQUEST TOKEN 'b' COMMIT TRANSACTION ## line 1:46 USING names one thing twice
+BEGIN TRANSACTION IF a IS NULL THEN COMMIT TRANSACTION ## line 1:36 mismatched input 'COMMIT', expected DELETE, END, INSERT or UPDATE
+SELECT * FROM t SINCE 1 ## line 1:16 x
 USE ## line 1:3 no viable alternative at input '<EOF>', expected a name
 USE a.b ## line 1:5 mismatched input '.', expected end of text or ';'
 USE 'ks' ## line 1:4 no viable alternative at input ''ks'', expected a name

@@ -23,6 +23,7 @@ statement
     : select
     | modification
     | batch
+    | transaction
     | explain
     | use
     | truncate
@@ -69,14 +70,29 @@ statement
 // Data
 
 select
-    : SELECT SELECT_JSON? SELECT_DISTINCT? selection FROM tableName
-      (WHERE where)?
+    : projection source
+    ;
+
+projection
+    : SELECT SELECT_JSON? SELECT_DISTINCT? selection
+    ;
+
+// CHANGES OF is an extension of Helenus.
+source
+    : FROM
+      ( tableName (WHERE where)?
+      | CHANGES OF tableName (since (WHERE where)? | WHERE where since?)? (WITH HEARTBEAT)?
+      )
       (GROUP BY groupBy)?
       (ORDER BY ordering (COMMA ordering)*)?
       (PER PARTITION LIMIT perPartitionLimit=intValue)?
       (LIMIT limit=intValue)?
       (ALLOW FILTERING)?
       (USING timeout)?
+    ;
+
+since
+    : SINCE term
     ;
 
 selection
@@ -105,13 +121,13 @@ modification
 insert
     : INSERT INTO tableName
       ( LPAREN identifiers RPAREN VALUES LPAREN terms RPAREN
-      | JSON jsonValue (DEFAULT (NULL | UNSET))?
+      | JSON stringValue (DEFAULT (NULL | UNSET))?
       )
       (IF NOT EXISTS)?
       using?
     ;
 
-jsonValue
+stringValue
     : STRING_VALUE
     | bindMarker
     ;
@@ -124,6 +140,7 @@ usingItem
     : TIMESTAMP intValue
     | TTL intValue
     | timeout
+    | CONTEXT term // an extension of Helenus
     ;
 
 // An extension of ScyllaDB.
@@ -166,6 +183,34 @@ condition
 
 batch
     : BEGIN (UNLOGGED | COUNTER)? BATCH using? (modification SEMICOLON?)* APPLY BATCH
+    ;
+
+// As in Cassandra 6; USING is an extension of Helenus.
+transaction
+    : BEGIN TRANSACTION (USING transactionOption (AND transactionOption)*)?
+      (let SEMICOLON)*
+      (returning SEMICOLON)?
+      ( IF predicate (AND predicate)* THEN (modification SEMICOLON)* END IF
+      | (modification SEMICOLON)*
+      )
+      COMMIT TRANSACTION
+    ;
+
+transactionOption
+    : REQUEST TOKEN stringValue
+    | timeout
+    ;
+
+let
+    : LET identifier EQ LPAREN select RPAREN
+    ;
+
+returning
+    : projection source?
+    ;
+
+predicate
+    : left=term (comparator right=term | IS NOT? NULL)
     ;
 
 // An extension of Helenus.
@@ -721,6 +766,7 @@ plainWord
 
 // Not keywords in Cassandra, so they may also name a user.
 extensionWord
-    : ANALYZE | ATTACH | ATTACHED | DETACH | EFFECTIVE | EXPLAIN | LEVEL | LEVELS | RESTORE
-    | SERVICE | SERVICE_LEVEL | SERVICE_LEVELS | TIMEOUT
+    : ANALYZE | ATTACH | ATTACHED | CHANGES | COMMIT | CONTEXT | DETACH | EFFECTIVE | END | EXPLAIN
+    | HEARTBEAT | LET | LEVEL | LEVELS | REQUEST | RESTORE | SERVICE | SERVICE_LEVEL
+    | SERVICE_LEVELS | SINCE | THEN | TIMEOUT | TRANSACTION
     ;

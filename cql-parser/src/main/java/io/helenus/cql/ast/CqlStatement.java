@@ -5,6 +5,7 @@ public sealed interface CqlStatement
         permits Select,
                 Modification,
                 Batch,
+                Transaction,
                 Explain,
                 Truncate,
                 RestoreTable,

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param perPartitionLimit an INTEGER literal or a marker, as is `limit`
 /// @param timeout of `USING TIMEOUT`: a DURATION literal or a marker
+/// @param changes null unless it reads the table's change feed
 public record Select(
         boolean json,
         boolean distinct,
@@ -19,7 +20,8 @@ public record Select(
         @Nullable Term perPartitionLimit,
         @Nullable Term limit,
         boolean allowFiltering,
-        @Nullable Term timeout)
+        @Nullable Term timeout,
+        @Nullable Changes changes)
         implements CqlStatement {
     public Select {
         Objects.requireNonNull(selection);
@@ -28,6 +30,9 @@ public record Select(
         groupBy = List.copyOf(groupBy);
         orderBy = List.copyOf(orderBy);
     }
+
+    /// `FROM CHANGES OF table SINCE since [WITH HEARTBEAT]`; without `SINCE`, `since` is [Term#NULL].
+    public record Changes(Term since, boolean heartbeat) {}
 
     /// What is selected.
     public sealed interface Selection {}

@@ -5,8 +5,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A value in the text. The last group, [OfRow], refers to a row and stands only in the select list
-/// and in GROUP BY; everywhere else the parser refuses it, so code that binds values may treat it
-/// as impossible.
+/// and in GROUP BY, and as a reference in a [Transaction]; everywhere else the parser refuses it, so code
+/// that binds values may treat it as impossible.
 public sealed interface Term {
     /// `NULL`
     Null NULL = new Null();
@@ -160,7 +160,7 @@ public sealed interface Term {
     /// `-term`. A sign that touches its number is part of the [Literal] instead.
     record Negation(Term term) implements Term {}
 
-    /// What refers to a row: only in a select list and in GROUP BY.
+    /// What refers to a row: only in a select list, in GROUP BY and in the references of a transaction.
     sealed interface OfRow extends Term {}
 
     /// A column.

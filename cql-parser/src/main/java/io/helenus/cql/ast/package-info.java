@@ -6,6 +6,7 @@
 /// |---------------------|-----------------------------------------------------------------------|
 /// | [CqlStatement]      | one statement; DDL is [SchemaStatement], DCL is [AuthStatement]       |
 /// | [Modification]      | what a batch may hold: INSERT, INSERT JSON, UPDATE, DELETE            |
+/// | [Transaction]       | `LET`s, a `SELECT`, conditions and modifications that run as one      |
 /// | [Term]              | a value in the text, and the column expressions of a SELECT list      |
 /// | [Relation]          | one condition of a WHERE; [Condition] is one of an IF                 |
 /// | [TypeName]          | a type as written                                                     |

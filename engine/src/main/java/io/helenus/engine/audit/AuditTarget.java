@@ -1,5 +1,8 @@
 package io.helenus.engine.audit;
 
+import java.util.stream.Stream;
+import java.util.ArrayList;
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.CqlStatement;
@@ -27,12 +30,13 @@ record AuditTarget(AuditType type, @Nullable String keyspace, @Nullable String s
     /// Of text that does not parse.
     static final List<AuditTarget> UNKNOWN = List.of(global(AuditType.REQUEST_FAILURE));
 
-    /// One target, or one for each keyspace of a batch and each table of a restore, so that no keyspace filter can miss it.
+    /// One target, or one for each keyspace of a batch or transaction and each table of a restore, so that no keyspace filter can miss it.
     ///
     /// @param inUse the keyspace of unqualified names
     static List<AuditTarget> of(CqlStatement statement, @Nullable String inUse) {
         return switch (statement) {
             case Batch batch -> ofBatch(batch, inUse);
+            case Transaction transaction -> ofTransaction(transaction, inUse);
             case Select select -> List.of(in(AuditType.SELECT, select.table(), inUse));
             case Modification.Delete delete -> List.of(in(AuditType.DELETE, delete.table(), inUse));
             case Modification write -> List.of(in(AuditType.UPDATE, write.table(), inUse));
@@ -55,17 +59,31 @@ record AuditTarget(AuditType type, @Nullable String keyspace, @Nullable String s
     }
 
     private static List<AuditTarget> ofBatch(Batch batch, @Nullable String inUse) {
+        List<AuditTarget> targets =
+                byKeyspace(AuditType.BATCH, batch.statements().stream().map(Modification::table), inUse);
+        return targets.isEmpty() ? List.of(global(AuditType.BATCH)) : targets;
+    }
+
+    /// Its reads are recorded as queries and its writes as DML, so that neither category filter misses it.
+    private static List<AuditTarget> ofTransaction(Transaction transaction, @Nullable String inUse) {
+        Stream<QualifiedName> written = transaction.writes().stream().map(Modification::table);
+        Stream<QualifiedName> read = transaction.selects().stream().map(Select::table);
+        List<AuditTarget> targets = new ArrayList<>(byKeyspace(AuditType.TRANSACTION, written, inUse));
+        targets.addAll(byKeyspace(AuditType.SELECT, read, inUse));
+        return targets.isEmpty() ? List.of(global(AuditType.TRANSACTION)) : targets;
+    }
+
+    private static List<AuditTarget> byKeyspace(
+            AuditType type, Stream<QualifiedName> tables, @Nullable String inUse) {
         Map<String, AuditTarget> byKeyspace = new LinkedHashMap<>();
-        for (Modification write : batch.statements()) {
-            AuditTarget target = in(AuditType.BATCH, write.table(), inUse);
+        for (QualifiedName table : tables.toList()) {
+            AuditTarget target = in(type, table, inUse);
             byKeyspace.merge(
                     Objects.requireNonNullElse(target.keyspace, ""),
                     target,
                     (a, b) -> a.equals(b) ? a : new AuditTarget(a.type, a.keyspace, null));
         }
-        return byKeyspace.isEmpty()
-                ? List.of(global(AuditType.BATCH))
-                : List.copyOf(byKeyspace.values());
+        return List.copyOf(byKeyspace.values());
     }
 
     private static AuditTarget ofDescribe(Describe describe, @Nullable String inUse) {

@@ -7,6 +7,7 @@ public enum AuditType {
     UPDATE(AuditCategory.DML),
     DELETE(AuditCategory.DML),
     BATCH(AuditCategory.DML),
+    TRANSACTION(AuditCategory.DML),
     BULK_LOAD(AuditCategory.DML),
     TRUNCATE(AuditCategory.DDL),
     CREATE_KEYSPACE(AuditCategory.DDL),

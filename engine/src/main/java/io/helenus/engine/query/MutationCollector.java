@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Gathers the writes of a batch: one mutation for each partition of each table, whatever the number of
 /// statements that write to it, so that readers see all of them at once. Reused; one thread.
-final class MutationCollector implements MutationTarget, PartitionAdmission.Partitions {
+public final class MutationCollector implements MutationTarget, PartitionAdmission.Partitions {
     private static final int PART_BYTES = 256; // its objects, the mutation's bytes apart
 
     private static final class Part {
@@ -41,7 +41,7 @@ final class MutationCollector implements MutationTarget, PartitionAdmission.Part
     private long schemaEpoch;
     private @Nullable ReplicatedTable into;
 
-    void start(long epoch) {
+    public void start(long epoch) {
         schemaEpoch = epoch;
         count = 0;
         byToken.clear();
@@ -49,7 +49,7 @@ final class MutationCollector implements MutationTarget, PartitionAdmission.Part
     }
 
     /// The following writes are of this table.
-    MutationCollector into(ReplicatedTable table) {
+    public MutationCollector into(ReplicatedTable table) {
         into = table;
         return this;
     }
@@ -130,7 +130,7 @@ final class MutationCollector implements MutationTarget, PartitionAdmission.Part
     }
 
     /// What was gathered; empty mutations are left out. Good until the next [#start].
-    MutationBatch finish() {
+    public MutationBatch finish() {
         batch.clear();
         for (int i = 0; i < count; i++) {
             Part part = parts.get(i);

@@ -1,5 +1,7 @@
 package io.helenus.engine.query;
 
+import java.util.stream.Stream;
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.cql.ast.AuthStatement;
@@ -107,6 +109,9 @@ final class StatementBinder {
     /// @param statement the parsed one, or the one that it explains
     private Statement.Bound bind(CqlStatement statement, CqlParser.Parsed parsed, String text) {
         return switch (statement) {
+            case Select select when select.changes() != null ->
+                    throw CqlException.invalid("CHANGES OF is not supported");
+            case Transaction _ -> throw CqlException.invalid("Transactions are not supported");
             case Select select -> select(select, parsed, text);
             case Modification modification -> {
                 TableSchema table = table(modification.table());
@@ -297,6 +302,9 @@ final class StatementBinder {
             case Modification modification -> modification.table().keyspace() != null;
             case Batch batch ->
                     batch.statements().stream().allMatch(StatementBinder::namesKeyspaces);
+            case Transaction transaction ->
+                    Stream.concat(transaction.selects().stream(), transaction.writes().stream())
+                            .allMatch(StatementBinder::namesKeyspaces);
             case Explain explain -> namesKeyspaces(explain.statement());
             case Truncate truncate -> truncate.table().keyspace() != null;
             default -> false;
@@ -310,6 +318,9 @@ final class StatementBinder {
         if (tables.virtual(table.id()) != null) {
             throw new CqlException(
                     ErrorCode.UNAUTHORIZED, table.keyspace() + " keyspace is not user-modifiable.");
+        }
+        if (modification.using().context() != null) {
+            throw CqlException.invalid("USING CONTEXT is not supported");
         }
         ModificationPlan plan = new ModificationAnalyzer(table, binder).analyze(modification);
         if (table.isView()) {
@@ -400,6 +411,10 @@ final class StatementBinder {
     private static void checkUsing(Batch batch) {
         if (batch.using().ttl() != null) {
             throw CqlException.invalid("Global TTL on the BATCH statement is not supported.");
+        }
+        if (batch.using().context() != null) {
+            throw CqlException.invalid(
+                    "USING CONTEXT must be set on the statements of a BATCH, not on the BATCH");
         }
         if (batch.statements().stream().anyMatch(each -> each.using().timeout() != null)) {
             throw CqlException.invalid(

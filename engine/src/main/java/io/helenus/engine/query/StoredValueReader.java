@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import java.util.function.Function;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
@@ -16,18 +17,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Values as they are stored now. For one statement; on a thread that may wait for a disk.
-final class StoredValueReader implements StoredValues {
-    private final Worker worker;
+public final class StoredValueReader implements StoredValues {
+    private final Function<ReadCommand, RowAccess> reads;
     private final ReplicatedTable table;
     private final ReadCommand command = new ReadCommand();
-    private final ConsistencyLevel level;
     private final long nowSeconds;
 
     /// @param level of the write; at ANY one replica is asked
     StoredValueReader(
             Worker worker, ReplicatedTable table, ConsistencyLevel level, long nowSeconds) {
-        this.level = level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level;
-        this.worker = worker;
+        this(
+                command ->
+                        worker.reads.open(
+                                command,
+                                level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level,
+                                true),
+                table,
+                nowSeconds);
+    }
+
+    public StoredValueReader(
+            Function<ReadCommand, RowAccess> reads, ReplicatedTable table, long nowSeconds) {
+        this.reads = reads;
         this.table = table;
         this.nowSeconds = nowSeconds;
     }
@@ -93,7 +104,7 @@ final class StoredValueReader implements StoredValues {
         byte[] row = Arrays.copyOf(position.array(), position.length());
         command.partition(table, null, List.of(PositionRange.row(row)), false)
                 .writeBytes(partition.array(), 0, partition.length());
-        try (RowAccess rows = worker.reads.open(command, level, true);
+        try (RowAccess rows = reads.apply(command);
                 RowCursor cursor = rows.range(0, 0)) {
             reader.open(cursor, false, slots, 1, true, nowSeconds);
             while (reader.next()) {

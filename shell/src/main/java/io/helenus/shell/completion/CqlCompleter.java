@@ -25,10 +25,11 @@ import org.jline.reader.ParsedLine;
 /// What Tab offers: the words that the grammar allows at the cursor, and names that the server knows, where
 /// they fit.
 public final class CqlCompleter implements Completer {
-    private static final String NAME = "(\"(?:[^\"]|\"\")*\"|\\w+)";
+    static final String NAME = "(\"(?:[^\"]|\"\")*\"|\\w+)";
     private static final Pattern KEYSPACE_AND_DOT = Pattern.compile(NAME + "\\.\\s*$");
     private static final Pattern BEFORE_TABLE =
-            before("FROM|INTO|UPDATE|TABLE|TRUNCATE|ON|VIEW|COLUMNFAMILY");
+            before("FROM|INTO|UPDATE|TABLE|TRUNCATE|ON|VIEW|COLUMNFAMILY|CHANGES\\s+OF");
+    private static final Pattern BEFORE_SOURCE = before("SELECT\\b[^;]*\\bFROM");
     private static final Pattern BEFORE_KEYSPACE = before("USE|KEYSPACE");
     private static final Pattern BEFORE_TYPE = before("(?:DROP|ALTER)\\s+TYPE");
     private static final Pattern BEFORE_INDEX = before("DROP\\s+INDEX");
@@ -48,7 +49,7 @@ public final class CqlCompleter implements Completer {
                     Pattern.CASE_INSENSITIVE);
     private static final Pattern TABLE =
             Pattern.compile(
-                    "\\b(?:FROM|INTO|UPDATE|ON|(?:ALTER|CREATE)\\s+TABLE)\\s+(?:"
+                    "\\b(?:FROM(?:\\s+CHANGES\\s+OF)?|INTO|UPDATE|ON|(?:ALTER|CREATE)\\s+TABLE)\\s+(?:"
                             + NAME
                             + "\\s*\\.\\s*)?"
                             + NAME,
@@ -136,7 +137,8 @@ public final class CqlCompleter implements Completer {
         }
         Matcher qualified = KEYSPACE_AND_DOT.matcher(before);
         if (qualified.find()) {
-            return tables.tables(qualified.group(1));
+            List<String> ofRow = TransactionOffers.columns(before, qualified.group(1), tables);
+            return ofRow == null ? tables.tables(qualified.group(1)) : ofRow;
         }
         if (LineCommands.contains(CommandParser.firstWord(before))) {
             return commands.after(before);
@@ -165,7 +167,11 @@ public final class CqlCompleter implements Completer {
             offers.addAll(tables.indexes());
         } else if (BEFORE_TABLE.matcher(before).find()) {
             offers.addAll(tables.tables());
+            if (BEFORE_SOURCE.matcher(before).find()) {
+                offers.add("CHANGES");
+            }
         } else if (expected.name()) {
+            offers.addAll(TransactionOffers.rows(before));
             offers.addAll(columns(before, text));
         }
         return offers;
@@ -204,9 +210,10 @@ public final class CqlCompleter implements Completer {
     }
 
     private List<String> columns(String before, String text) throws InterruptedException {
+        int start = TransactionOffers.statementStart(before);
         Matcher table = TABLE.matcher(text);
-        return table.find()
-                ? ColumnOffers.fitting(before, tables.columns(table.group(1), table.group(2)))
+        return table.find(Math.max(0, text.indexOf(before)) + start)
+                ? ColumnOffers.fitting(before.substring(start), tables.columns(table.group(1), table.group(2)))
                         .stream()
                         .map(CqlWords::identifier)
                         .toList()

@@ -70,7 +70,7 @@ public final class BatchInput implements DataLines {
         return switch (open) {
             case NOTHING -> true;
             case STATEMENT -> line.indexOf(';') >= 0;
-            case BATCH -> line.toUpperCase(Locale.ROOT).contains("BATCH");
+            case BATCH, TRANSACTION -> line.toUpperCase(Locale.ROOT).contains(open.name());
             case STRING -> line.indexOf('\'') >= 0;
             case NAME -> line.indexOf('"') >= 0;
             case DOLLAR_STRING -> line.indexOf('$') >= 0;

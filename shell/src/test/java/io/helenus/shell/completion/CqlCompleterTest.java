@@ -27,6 +27,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class CqlCompleterTest {
+    private static final String LET =
+            "BEGIN TRANSACTION LET a = (SELECT * FROM people WHERE id = 1); ";
+
     private FakeClient client;
     private CqlCompleter completer;
 
@@ -108,6 +111,17 @@ class CqlCompleterTest {
     static Stream<Offered> offered() {
         return Stream.of(
                 new Offered("", "", List.of("SELECT", "CREATE", "DESCRIBE", "TRACING")),
+                new Offered("SELECT * FROM ", "", List.of("people", "CHANGES")),
+                new Offered("SELECT * FROM CHANGES OF ", "", List.of("people")),
+                new Offered("SELECT ", " FROM CHANGES OF people", List.of("name")),
+                new Offered("BEGIN ", "", List.of("BATCH", "TRANSACTION")),
+                new Offered(LET, "", List.of("LET", "SELECT", "IF", "UPDATE", "COMMIT")),
+                new Offered(LET + "IF ", "", List.of("a")),
+                new Offered(LET + "IF a.", "", List.of("name", "\"Home\"")),
+                new Offered(
+                        "BEGIN TRANSACTION DELETE FROM pets WHERE id = 1; UPDATE people SET ",
+                        "",
+                        List.of("name")),
                 new Offered("EXPLAIN ", "", List.of("ANALYZE", "SELECT", "UPDATE")),
                 new Offered(
                         "EXPLAIN ANALYZE SELECT * FROM people WHERE ", "", List.of("id", "name")),

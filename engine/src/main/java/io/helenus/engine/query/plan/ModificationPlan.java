@@ -1,5 +1,6 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
@@ -34,6 +35,7 @@ public final class ModificationPlan {
     }
 
     private final TableSchema table;
+    private final WhereClause where;
     private final PartitionRestrictions partitions;
     private final ClusteringRestrictions clustering;
     private final Extent extent;
@@ -64,6 +66,7 @@ public final class ModificationPlan {
             @Nullable ValueTerm ttl,
             @Nullable IfClause condition) {
         this.table = table;
+        this.where = where;
         this.partitions = where.partitions();
         this.clustering = where.clustering();
         this.extent = extent;
@@ -175,12 +178,22 @@ public final class ModificationPlan {
 
     /// Token, length and key of the only partition that it writes to.
     public byte[] partitionPrefix(Workspace workspace) {
-        ByteWriter key = workspace.partitionKey.clear();
-        partitions.writeKey(workspace.evaluation, workspace.slice, key);
-        ByteWriter prefix = workspace.partition.clear();
-        long token = Murmur3Token.of(key.array(), 0, key.length());
-        RowKeys.writePartition(prefix, token, key.array(), 0, key.length());
-        return prefix.toArray();
+        return partitionPrefixes(workspace).getFirst();
+    }
+
+    /// See [WhereClause#partitionPrefixes].
+    public List<byte[]> partitionPrefixes(Workspace workspace) {
+        return where.partitionPrefixes(workspace);
+    }
+
+    /// See [WhereClause#rows].
+    public List<PositionRange> rows(Workspace workspace) {
+        return where.rows(workspace);
+    }
+
+    /// Whether it deletes a slice of rows, as opposed to whole partitions or rows that it names.
+    public boolean deletesSlice() {
+        return extent == Extent.RANGES && !clustering.isRows();
     }
 
     /// Whether it names rows by an IN, which no statement of a conditional batch may.
@@ -241,7 +254,7 @@ public final class ModificationPlan {
             WriteTimes times,
             MutationTarget target) {
         boolean isRange =
-                extent == Extent.PARTITION || extent == Extent.RANGES && !clustering.isRows();
+                extent == Extent.PARTITION || deletesSlice();
         times.set(isRange ? timestamp - 1 : timestamp, ttl(workspace), nowSeconds);
         int keyAt = RowKeys.PARTITION_KEY_OFFSET;
         ByteWriter key = workspace.partitionKey.clear();

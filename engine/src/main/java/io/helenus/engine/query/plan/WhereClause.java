@@ -1,5 +1,9 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +42,29 @@ public record WhereClause(
                 clusteringRestricted,
                 regularRestricted,
                 indexes);
+    }
+
+    /// Token, length and key of each partition that it names by key.
+    public List<byte[]> partitionPrefixes(Workspace workspace) {
+        if (partitions.isOneKey()) {
+            ByteWriter key = workspace.partitionKey.clear();
+            partitions.writeKey(workspace.evaluation, workspace.slice, key);
+            return List.of(prefix(key.array(), key.length()));
+        }
+        return partitions.keys(workspace.evaluation).stream()
+                .map(key -> prefix(key, key.length))
+                .toList();
+    }
+
+    private static byte[] prefix(byte[] key, int length) {
+        ByteWriter prefix = new ByteWriter(RowKeys.PARTITION_KEY_OFFSET + length);
+        RowKeys.writePartition(prefix, Murmur3Token.of(key, 0, length), key, 0, length);
+        return prefix.toArray();
+    }
+
+    /// One range for each row that it names by its whole clustering, ascending; empty if it names a slice.
+    public List<PositionRange> rows(Workspace workspace) {
+        return clustering.isRows() ? clustering.ranges(workspace.evaluation) : List.of();
     }
 
     /// Whether rows may be read in vain: by filters, or by positions of partitions that are not known. Indexes
