@@ -1,6 +1,5 @@
 package io.helenus.cql;
 
-import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.Condition;
@@ -16,6 +15,7 @@ import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.Term;
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.Truncate;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.cql.ast.Use;

@@ -1,7 +1,5 @@
 package io.helenus.cql;
 
-import org.antlr.v4.runtime.tree.ParseTree;
-import org.antlr.v4.runtime.ParserRuleContext;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.ComparisonOperator;
 import io.helenus.cql.ast.Condition;
@@ -22,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
@@ -36,10 +36,10 @@ final class DataBuilder {
     // Reading
 
     Select select(CqlGrammar.SelectContext context) {
-        return select(context.projection(), context.source());
+        return select(context.projection(), context.fromClause());
     }
 
-    Select select(CqlGrammar.ProjectionContext projection, CqlGrammar.SourceContext context) {
+    Select select(CqlGrammar.ProjectionContext projection, CqlGrammar.FromClauseContext context) {
         Select.Selection selection = selection(projection.selection());
         QualifiedName table = terms.tableName(context.tableName());
         // SINCE stands before or after WHERE, and markers are numbered in the order of the text.
@@ -79,7 +79,9 @@ final class DataBuilder {
                 limit,
                 context.ALLOW() != null,
                 context.timeout() == null ? null : timeout(context.timeout()),
-                context.CHANGES() == null ? null : new Select.Changes(since, context.HEARTBEAT() != null));
+                context.CHANGES() == null
+                        ? null
+                        : new Select.Changes(since, context.HEARTBEAT() != null));
     }
 
     Term timeout(CqlGrammar.TimeoutContext context) {

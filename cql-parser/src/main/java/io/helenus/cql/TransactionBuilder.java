@@ -55,8 +55,8 @@ final class TransactionBuilder {
 
     private Transaction.Returning returning(CqlGrammar.ReturningContext context) {
         CqlGrammar.ProjectionContext projection = context.projection();
-        if (context.source() != null) {
-            return new Transaction.Rows(data.select(projection, context.source()));
+        if (context.fromClause() != null) {
+            return new Transaction.Rows(data.select(projection, context.fromClause()));
         }
         if (projection.SELECT_JSON() != null
                 || projection.SELECT_DISTINCT() != null

@@ -1,6 +1,5 @@
 package io.helenus.cql;
 
-import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.ClusteringOrder;
@@ -23,6 +22,7 @@ import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.ServiceLevelStatement;
 import io.helenus.cql.ast.Term;
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.Truncate;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.cql.ast.Use;
@@ -191,7 +191,10 @@ final class StatementGenerator extends TermGenerator {
     private Using using(boolean withTtl) {
         Term timestamp = maybe(20, this::intValue);
         return new Using(
-                timestamp, withTtl ? maybe(20, this::intValue) : null, maybe(20, this::timeout), maybe(10, this::value));
+                timestamp,
+                withTtl ? maybe(20, this::intValue) : null,
+                maybe(20, this::timeout),
+                maybe(10, this::value));
     }
 
     private List<Modification.Assignment> assignments() {

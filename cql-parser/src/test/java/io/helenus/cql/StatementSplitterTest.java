@@ -62,10 +62,16 @@ class StatementSplitterTest {
                         List.of(),
                         "EXPLAIN BEGIN BATCH a; b;",
                         Open.BATCH),
-                row("BEGIN TRANSACTION a; commit;", List.of(), "BEGIN TRANSACTION a; commit;", Open.TRANSACTION),
+                row(
+                        "BEGIN TRANSACTION a; commit;",
+                        List.of(),
+                        "BEGIN TRANSACTION a; commit;",
+                        Open.TRANSACTION),
                 row(
                         "BEGIN TRANSACTION a; APPLY BATCH; COMMIT TRANSACTION; transaction; b",
-                        List.of("BEGIN TRANSACTION a; APPLY BATCH; COMMIT TRANSACTION", "transaction"),
+                        List.of(
+                                "BEGIN TRANSACTION a; APPLY BATCH; COMMIT TRANSACTION",
+                                "transaction"),
                         "b",
                         Open.STATEMENT),
                 row("BEGIN BATCH a; b;", List.of(), "BEGIN BATCH a; b;", Open.BATCH),

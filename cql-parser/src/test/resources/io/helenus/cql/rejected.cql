@@ -149,7 +149,7 @@ DELETE t WHERE k = 1 ## line 1:9 no viable alternative at input 'WHERE', expecte
 BEGIN BATCH ## line 1:11 mismatched input '<EOF>', expected APPLY, DELETE, INSERT, UPDATE or USING
 BEGIN BATCH INSERT INTO t (a) VALUES (1) ## line 1:40 mismatched input '<EOF>', expected APPLY, DELETE, IF, INSERT, UPDATE, USING or ';'
 BEGIN BATCH SELECT * FROM t; APPLY BATCH ## line 1:12 mismatched input 'SELECT', expected APPLY, DELETE, INSERT, UPDATE or USING
-BEGIN LOGGED BATCH APPLY BATCH ## line 1:6 mismatched input 'LOGGED', expected UNLOGGED, BATCH or COUNTER
+BEGIN LOGGED BATCH APPLY BATCH ## line 1:6 mismatched input 'LOGGED', expected UNLOGGED, BATCH, TRANSACTION or COUNTER
 BEGIN BATCH ; APPLY BATCH ## line 1:12 mismatched input ';', expected APPLY, DELETE, INSERT, UPDATE or USING
 BEGIN BATCH INSERT INTO t (a) VALUES (1);; APPLY BATCH ## line 1:41 mismatched input ';', expected APPLY, DELETE, INSERT or UPDATE
 BEGIN BATCH BEGIN BATCH APPLY BATCH APPLY BATCH ## line 1:12 mismatched input 'BEGIN', expected APPLY, DELETE, INSERT, UPDATE or USING
@@ -157,8 +157,8 @@ APPLY BATCH ## line 1:0 no viable alternative at input 'APPLY', expected ADD, AL
 BEGIN TRANSACTION COMMIT ## line 1:24 mismatched input '<EOF>', expected TRANSACTION
 BEGIN TRANSACTION SELECT *; COMMIT TRANSACTION ## line 1:18 a SELECT with *, JSON or DISTINCT needs a FROM clause
 BEGIN TRANSACTION USING REQUEST TOKEN 'a' AND REQUEST TOKEN 'b' COMMIT TRANSACTION ## line 1:46 USING names one thing twice
-BEGIN TRANSACTION IF a IS NULL THEN COMMIT TRANSACTION ## line 1:36 mismatched input 'COMMIT', expected DELETE, END, INSERT or UPDATE
-SELECT * FROM t SINCE 1 ## line 1:16 x
+BEGIN TRANSACTION IF a IS NULL THEN COMMIT TRANSACTION ## line 1:36 no viable alternative at input 'COMMIT', expected DELETE, END, INSERT or UPDATE
+SELECT * FROM t SINCE 1 ## line 1:16 no viable alternative at input 'SINCE', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE, ';' or '.'
 USE ## line 1:3 no viable alternative at input '<EOF>', expected a name
 USE a.b ## line 1:5 mismatched input '.', expected end of text or ';'
 USE 'ks' ## line 1:4 no viable alternative at input ''ks'', expected a name

@@ -70,7 +70,7 @@ statement
 // Data
 
 select
-    : projection source
+    : projection fromClause
     ;
 
 projection
@@ -78,7 +78,7 @@ projection
     ;
 
 // CHANGES OF is an extension of Helenus.
-source
+fromClause
     : FROM
       ( tableName (WHERE where)?
       | CHANGES OF tableName (since (WHERE where)? | WHERE where since?)? (WITH HEARTBEAT)?
@@ -206,7 +206,7 @@ let
     ;
 
 returning
-    : projection source?
+    : projection fromClause?
     ;
 
 predicate

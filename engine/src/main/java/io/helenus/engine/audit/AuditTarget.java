@@ -1,8 +1,5 @@
 package io.helenus.engine.audit;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
-import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Batch;
 import io.helenus.cql.ast.CqlStatement;
@@ -15,12 +12,15 @@ import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
 import io.helenus.cql.ast.ServiceLevelStatement;
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.Truncate;
 import io.helenus.cql.ast.Use;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The audit type of a statement and the object that it acts on.
@@ -60,15 +60,20 @@ record AuditTarget(AuditType type, @Nullable String keyspace, @Nullable String s
 
     private static List<AuditTarget> ofBatch(Batch batch, @Nullable String inUse) {
         List<AuditTarget> targets =
-                byKeyspace(AuditType.BATCH, batch.statements().stream().map(Modification::table), inUse);
+                byKeyspace(
+                        AuditType.BATCH,
+                        batch.statements().stream().map(Modification::table),
+                        inUse);
         return targets.isEmpty() ? List.of(global(AuditType.BATCH)) : targets;
     }
 
     /// Its reads are recorded as queries and its writes as DML, so that neither category filter misses it.
-    private static List<AuditTarget> ofTransaction(Transaction transaction, @Nullable String inUse) {
+    private static List<AuditTarget> ofTransaction(
+            Transaction transaction, @Nullable String inUse) {
         Stream<QualifiedName> written = transaction.writes().stream().map(Modification::table);
         Stream<QualifiedName> read = transaction.selects().stream().map(Select::table);
-        List<AuditTarget> targets = new ArrayList<>(byKeyspace(AuditType.TRANSACTION, written, inUse));
+        List<AuditTarget> targets =
+                new ArrayList<>(byKeyspace(AuditType.TRANSACTION, written, inUse));
         targets.addAll(byKeyspace(AuditType.SELECT, read, inUse));
         return targets.isEmpty() ? List.of(global(AuditType.TRANSACTION)) : targets;
     }

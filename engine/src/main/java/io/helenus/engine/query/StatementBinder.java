@@ -1,7 +1,5 @@
 package io.helenus.engine.query;
 
-import java.util.stream.Stream;
-import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.CqlSyntaxException;
 import io.helenus.cql.ast.AuthStatement;
@@ -15,6 +13,7 @@ import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.RestoreTable;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.Select;
+import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.Truncate;
 import io.helenus.cql.ast.Use;
 import io.helenus.cql.ast.Using;
@@ -60,6 +59,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Text to bound statement: parses, and binds to one schema. One thread at a time.

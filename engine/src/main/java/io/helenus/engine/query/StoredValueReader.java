@@ -1,6 +1,5 @@
 package io.helenus.engine.query;
 
-import java.util.function.Function;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
@@ -14,6 +13,7 @@ import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Values as they are stored now. For one statement; on a thread that may wait for a disk.

@@ -213,7 +213,9 @@ public final class CqlCompleter implements Completer {
         int start = TransactionOffers.statementStart(before);
         Matcher table = TABLE.matcher(text);
         return table.find(Math.max(0, text.indexOf(before)) + start)
-                ? ColumnOffers.fitting(before.substring(start), tables.columns(table.group(1), table.group(2)))
+                ? ColumnOffers.fitting(
+                                before.substring(start),
+                                tables.columns(table.group(1), table.group(2)))
                         .stream()
                         .map(CqlWords::identifier)
                         .toList()

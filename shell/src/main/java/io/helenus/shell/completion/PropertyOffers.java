@@ -33,6 +33,7 @@ final class PropertyOffers {
                     "comment",
                     "compaction",
                     "compression",
+                    "conflict_resolution",
                     "crc_check_chance",
                     "default_time_to_live",
                     "gc_grace_seconds",
@@ -41,7 +42,8 @@ final class PropertyOffers {
                     "memtable_flush_period_in_ms",
                     "min_index_interval",
                     "read_repair",
-                    "speculative_retry");
+                    "speculative_retry",
+                    "transactional_mode");
 
     private static final Map<String, List<String>> VALUES =
             Map.ofEntries(
@@ -49,7 +51,9 @@ final class PropertyOffers {
                     Map.entry("speculative_retry", List.of("'99p'", "'ALWAYS'", "'NEVER'")),
                     Map.entry("read_repair", List.of("'BLOCKING'", "'NONE'")),
                     Map.entry("memtable", List.of("'default'")),
-                    Map.entry("cdc", List.of("true", "false")),
+                    Map.entry("cdc", List.of("{'enabled':", "true", "false")),
+                    Map.entry("conflict_resolution", List.of("'siblings'", "'timestamp'")),
+                    Map.entry("transactional_mode", List.of("'full'", "'off'")),
                     Map.entry("durable_writes", List.of("true", "false")),
                     Map.entry("replication", List.of("{'class':")),
                     Map.entry("compaction", List.of("{'class':")),
@@ -81,6 +85,7 @@ final class PropertyOffers {
             Map.of(
                     "replication", List.of("replication_factor"),
                     "caching", List.of("keys", "rows_per_partition"),
+                    "cdc", List.of("enabled", "postimage", "preimage", "ttl"),
                     "compression", List.of("chunk_length_in_kb", "enabled"),
                     "compaction",
                             List.of(

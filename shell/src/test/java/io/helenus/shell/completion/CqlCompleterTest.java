@@ -199,7 +199,10 @@ class CqlCompleterTest {
                 new Exactly("CREATE ROLE ", "", List.of("IF")),
                 new Exactly("DROP TYPE ", "", List.of("IF", "place")),
                 new Exactly("DROP INDEX ", "", List.of("IF", "by_name")),
-                new Exactly("CREATE TABLE t (id int) WITH cdc = ", "", List.of("true", "false")),
+                new Exactly(
+                        "CREATE TABLE t (id int) WITH cdc = ",
+                        "",
+                        List.of("{'enabled':", "true", "false")),
                 new Exactly(
                         "CREATE KEYSPACE k WITH replication = {'class': '",
                         "",

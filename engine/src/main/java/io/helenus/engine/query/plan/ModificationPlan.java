@@ -253,8 +253,7 @@ public final class ModificationPlan {
             long nowSeconds,
             WriteTimes times,
             MutationTarget target) {
-        boolean isRange =
-                extent == Extent.PARTITION || deletesSlice();
+        boolean isRange = extent == Extent.PARTITION || deletesSlice();
         times.set(isRange ? timestamp - 1 : timestamp, ttl(workspace), nowSeconds);
         int keyAt = RowKeys.PARTITION_KEY_OFFSET;
         ByteWriter key = workspace.partitionKey.clear();

@@ -1,10 +1,10 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.sstable.model.RowKeys;
-import io.helenus.sstable.model.ByteWriter;
-import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
