@@ -94,6 +94,9 @@ public interface NodeControl {
         return null;
     }
 
+    /// Records an import in the table's change feed, if it has one. Blocks.
+    void recordLoad(UUID table) throws IOException;
+
     /// Stops serving clients, flushes everything and takes no writes until the node is started anew.
     CompletionStage<Void> drain();
 }

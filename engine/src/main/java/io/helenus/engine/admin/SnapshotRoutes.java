@@ -2,6 +2,7 @@ package io.helenus.engine.admin;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.json.Json;
+import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.TableSchema;
@@ -124,7 +125,10 @@ final class SnapshotRoutes {
         Duration timeToLive =
                 request.whole("ttl_seconds").map(SnapshotRoutes::duration).orElse(null);
         List<TableStore> chosen =
-                chosen(request).stream().map(TableSelection.Stored::store).toList();
+                chosen(request).stream()
+                        .filter(table -> !ChangeLogTable.isLog(table.schema()))
+                        .map(TableSelection.Stored::store)
+                        .toList();
         CompletableFuture<?>[] flushes =
                 chosen.stream()
                         .filter(table -> !request.flag("skip_flush") && !table.isClean())
@@ -290,6 +294,9 @@ final class SnapshotRoutes {
         synchronized (taking) {
             Map<Path, String> refused = new TreeMap<>();
             List<SSTable> added = importer.moveFit(importer.foundInPlace(), refused);
+            if (!added.isEmpty()) {
+                node.recordLoad(table.schema().id());
+            }
             Json.Members failures = Json.object();
             refused.forEach((path, why) -> failures.put(path.toString(), why));
             return Json.object().putTexts("imported", names(added)).put("failed", failures);
@@ -317,6 +324,9 @@ final class SnapshotRoutes {
             } catch (AdminException e) {
                 failed.put(directory, new Json.Text(String.valueOf(e.getMessage())));
             }
+        }
+        if (!imported.isEmpty()) {
+            node.recordLoad(table.schema().id());
         }
         if (imported.isEmpty() && failed.size() == 1) {
             throw AdminException.invalid(((Json.Text) failed.values().iterator().next()).value());

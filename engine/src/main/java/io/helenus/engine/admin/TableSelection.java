@@ -27,7 +27,7 @@ public final class TableSelection {
     public record Stored(TableSchema schema, TableStore store) {}
 
     /// Those of parameters `keyspace` and `tables`: all of the node without a keyspace, all of the
-    /// keyspace without tables. Tables that are computed are left out.
+    /// keyspace without tables. Tables that are computed are left out; a table brings its change log.
     public List<Stored> of(AdminRequest request) {
         return of(request.text("keyspace").orElse(null), request.texts("tables"));
     }
@@ -152,6 +152,9 @@ public final class TableSelection {
         TableStore store = storage.table(table.id());
         if (store != null) {
             to.add(new Stored(table, store));
+        }
+        if (table.changeLog() != null) {
+            add(table.changeLog(), to);
         }
     }
 }

@@ -3,7 +3,9 @@ package io.helenus.engine.cluster;
 import io.helenus.engine.auth.RoleChange;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.TombstoneGc;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.SortedSet;
@@ -22,22 +24,25 @@ public sealed interface ClusterTransformation {
 
     /// A change of the schema.
     record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {
-        /// Earlier releases refuse a schema with the options `tombstone_gc`, `per_partition_rate_limit` and
-        /// `cold_storage`, which are stored unless they have their defaults.
+        /// Earlier releases refuse a schema with an option that they do not know. The later options are stored
+        /// only if they differ from their defaults.
         @Override
         public int requiredFeatureLevel() {
-            if (change instanceof SchemaTransformation.UpdateRestore
-                    || change instanceof SchemaTransformation.CreateTable(var table)
-                            && table.restore() != null) {
-                return FeatureLevel.FOUR;
-            }
             TableOptions options =
                     switch (change) {
                         case SchemaTransformation.CreateTable create -> create.table().options();
                         case SchemaTransformation.AlterOptions alter -> alter.options();
                         default -> TableOptions.DEFAULT;
                     };
-            if (options.coldStorage().isSet()) {
+            if (options.changeFeed().isEnabled()
+                    || options.transactionalMode() != TransactionalMode.OFF
+                    || options.conflictResolution() != ConflictResolution.TIMESTAMP) {
+                return FeatureLevel.FIVE;
+            }
+            if (options.coldStorage().isSet()
+                    || change instanceof SchemaTransformation.UpdateRestore
+                    || change instanceof SchemaTransformation.CreateTable(var table)
+                            && table.restore() != null) {
                 return FeatureLevel.FOUR;
             }
             return options.tombstoneGc() == TombstoneGc.REPAIR && !options.rateLimit().isSet()

@@ -96,7 +96,7 @@ public final class MetadataHistory {
             if (keyspace.equals(after.keyspace(keyspace.name()))) {
                 continue;
             }
-            for (TableSchema table : keyspace.tables().values()) {
+            for (TableSchema table : keyspace.storedTables()) {
                 if (after.table(table.id()) == null) {
                     dropped.add(new Dropped(table, keyspace));
                 }

@@ -28,6 +28,7 @@ import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.GuardrailSettings;
 import io.helenus.engine.console.SlowQueryRoutes;
 import io.helenus.engine.console.WebConsole;
+import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.guardrails.Guardrails;
 import io.helenus.engine.hints.HintsOptions;
@@ -266,7 +267,7 @@ public final class Node implements AutoCloseable {
         startViewBuilds(opened, coordinator, viewBuilds, checks);
         TraceSampling sampling = new TraceSampling(opened.random());
         newClients(opened, newTraced(queries, definitions, threads, timeUuids, sampling));
-        AdminService control = newAdminService(server, opened, cluster, viewBuilds);
+        AdminService control = newAdminService(server, opened, cluster, viewBuilds, coordinator);
         monitor(opened, control, metrics, views, handoff, coordinator);
         Supplier<List<AdminRoute>> routes =
                 () ->
@@ -685,7 +686,8 @@ public final class Node implements AutoCloseable {
             NodeAdmin server,
             OpenedNode opened,
             ClusterViewSource cluster,
-            ViewBuildStatus viewBuilds) {
+            ViewBuildStatus viewBuilds,
+            Coordinator coordinator) {
         return new AdminService(
                 options.clusterName(),
                 opened.stored().engine(),
@@ -698,6 +700,7 @@ public final class Node implements AutoCloseable {
                 peers.movements(),
                 peers.internode(),
                 viewBuilds::statuses,
+                new ChangeEvents(coordinator),
                 server.workers(),
                 NodeThreads.virtualThreadPerTask("helenus-repair"),
                 wallMicros);

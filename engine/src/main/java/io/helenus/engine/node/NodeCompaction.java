@@ -9,6 +9,7 @@ import io.helenus.engine.compaction.TableCompaction;
 import io.helenus.engine.node.log.CompactionLog;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.repair.RepairTopology;
+import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -107,7 +108,8 @@ public final class NodeCompaction implements AutoCloseable {
     /// @throws RuntimeException if its options make no sense
     TableCompaction optionsOf(KeyspaceSchema keyspace, TableSchema table) {
         HiddenCells hidden = HiddenCells.of(keyspace, table);
-        return TableCompactions.of(table, hidden, options.allowUnsafeExpiration());
+        return TableCompactions.of(
+                table, hidden, options.allowUnsafeExpiration() || ChangeLogTable.isLog(table));
     }
 
     /// A table was opened or altered.

@@ -2,6 +2,7 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -116,6 +117,11 @@ final class NodeStreams implements StreamTables, AutoCloseable {
         coordinator
                 .newCursorWriter(table, schemas.current().epoch())
                 .write(rows, workers::isShutdown);
+    }
+
+    @Override
+    public void recordLoad(UUID table) throws IOException {
+        new ChangeEvents(coordinator).recordLoad(table);
     }
 
     @Override

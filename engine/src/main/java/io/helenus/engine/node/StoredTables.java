@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.changelog.ChangeLogWriter;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.index.ColumnIndex;
@@ -79,7 +80,7 @@ final class StoredTables implements TableLifecycle {
                 continue;
             }
             storage.makeKeyspace(keyspace.name());
-            for (TableSchema table : keyspace.tables().values()) {
+            for (TableSchema table : keyspace.storedTables()) {
                 try {
                     if (!storage.hasFiles(name(table))) {
                         LOG.warn(
@@ -96,13 +97,16 @@ final class StoredTables implements TableLifecycle {
         }
     }
 
-    /// From now on who writes to a table writes to its materialized views, too.
+    /// From now on who writes to a table writes to its materialized views and its change log, too.
     private void followBases(KeyspaceSchema keyspace) {
         for (TableSchema table : keyspace.tables().values()) {
             TableStore store = storage.table(table.id());
             if (store != null) {
                 List<TableSchema> views = keyspace.viewsOf(table);
                 store.followedBy(views.isEmpty() ? null : new TableViews(table, views));
+                TableSchema log = table.changeLog();
+                store.logChangesTo(
+                        log == null ? null : new ChangeLogWriter(table, storage.table(log.id())));
             }
         }
     }
@@ -306,7 +310,7 @@ final class StoredTables implements TableLifecycle {
                 continue;
             }
             makeDirectory(keyspace);
-            for (TableSchema table : keyspace.tables().values()) {
+            for (TableSchema table : keyspace.storedTables()) {
                 TableStore known = storage.table(table.id());
                 if (known != null) {
                     known.alter(settings(table, keyspace));
@@ -361,7 +365,7 @@ final class StoredTables implements TableLifecycle {
         Map<UUID, TableSchema> gone = new HashMap<>();
         for (KeyspaceSchema keyspace : before.keyspaces().values()) {
             if (isStored(keyspace) && !keyspace.equals(after.keyspace(keyspace.name()))) {
-                keyspace.tables().values().forEach(table -> gone.put(table.id(), table));
+                keyspace.storedTables().forEach(table -> gone.put(table.id(), table));
             }
         }
         gone.values().forEach(table -> dropIndexes(table, after.table(table.id())));

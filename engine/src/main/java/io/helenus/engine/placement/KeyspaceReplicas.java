@@ -1,5 +1,6 @@
 package io.helenus.engine.placement;
 
+import io.helenus.engine.changelog.ChangeStreams;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.CqlException.Unavailable;
@@ -52,6 +53,19 @@ public final class KeyspaceReplicas {
     public ReplicaSet of(long token) {
         ReplicaLayout now = layout;
         return now.sets[now.placement.indexOf(token)];
+    }
+
+    /// The token of the change log's stream for a write of a token, whose replicas have been chosen. If the ring has changed
+    /// since, the stream's replicas are still among those: a range only shrinks, or grows into a neighbour that its writes
+    /// went to already.
+    long streamOf(long token, ReplicaSet replicas) {
+        ReplicaLayout now = layout;
+        long bucketEnd = ChangeStreams.bucketEnd(token);
+        if (now.isAlone || now.sets[now.placement.indexOf(bucketEnd)] == replicas) {
+            return bucketEnd;
+        }
+        long rangeEnd = now.placement.range(now.placement.indexOf(token)).right();
+        return rangeEnd < token ? bucketEnd : Math.min(rangeEnd, bucketEnd);
     }
 
     /// Whether this node has every key, though not alone.

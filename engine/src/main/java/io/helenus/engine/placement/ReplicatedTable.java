@@ -1,8 +1,10 @@
 package io.helenus.engine.placement;
 
+import io.helenus.engine.changelog.ChangeMark;
 import io.helenus.engine.metrics.Counts;
 import io.helenus.engine.metrics.RequestCounts;
 import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.ReadRepair;
 import io.helenus.engine.storage.TableStore;
@@ -74,6 +76,28 @@ public final class ReplicatedTable {
 
     public PartitionRateLimit rateLimit() {
         return options.rateLimit();
+    }
+
+    public ChangeFeedOption changeFeed() {
+        return options.changeFeed();
+    }
+
+    /// The offset of a mutation's change mark, or [ChangeMark#NONE].
+    public int findChange(byte[] mutation, int offset, int length) {
+        return store.changeLog() == null
+                ? ChangeMark.NONE
+                : ChangeMark.find(mutation, offset, length);
+    }
+
+    /// Directs a mutation's change, if it has one, to a stream on the replicas that the mutation is about to be sent to.
+    ///
+    /// @param mutation the caller's own copy
+    public void placeChange(byte[] mutation, int offset, int length, ReplicaSet to) {
+        int mark = findChange(mutation, offset, length);
+        if (mark != ChangeMark.NONE) {
+            long token = ChangeMark.token(mutation, offset, length);
+            ChangeMark.setStream(mutation, mark, replicas.streamOf(token, to));
+        }
     }
 
     /// For which deletions stay.

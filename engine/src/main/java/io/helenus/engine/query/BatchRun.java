@@ -1,7 +1,9 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.capture.ChangeCapture;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.MutationBatch;
@@ -238,7 +240,14 @@ final class BatchRun {
     private MutationBatch finish() {
         MutationBatch mutations = worker.collector.finish();
         ViewWriteLimit.check(mutations);
+        ChangeCapture.mark(mutations, this::readImages, now, null);
         return mutations;
+    }
+
+    private RowAccess readImages(ReadCommand command) {
+        ConsistencyLevel level = isConditional ? request.serialConsistency : request.consistency;
+        return worker.reads.open(
+                command, level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level, true);
     }
 
     /// That has been written.

@@ -5,6 +5,7 @@ import io.helenus.cql.PasswordRedaction;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.auth.Authorizer;
+import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.coordinator.read.ReadCommand;
@@ -401,7 +402,7 @@ public final class QueryProcessor implements RequestHandler {
             case Statement.Read read -> read(worker, bound, read, request, values, body, ioAllowed);
             case Statement.Write write -> {
                 if (write.plan().isOnePartition()
-                        && !write.plan().readsFirst()
+                        && !write.readsFirst()
                         && write.plan().condition() == null) {
                     yield writing.write(worker, bound, write, request, values, body, later);
                 }
@@ -835,7 +836,7 @@ public final class QueryProcessor implements RequestHandler {
         String client = request.client.remoteAddress();
         long begun = wallMicros.getAsLong();
         Callbacks.whenComplete(
-                coordinator.truncate(truncate.table()),
+                new ChangeEvents(coordinator).truncate(truncate.table()),
                 (_, failure) -> {
                     if (failure == null) {
                         LOG.info(

@@ -50,7 +50,12 @@ sealed interface Statement {
     ///
     /// @param applied what clients are told of a conditional one that was applied; null of all others
     record Write(ModificationPlan plan, ReplicatedTable table, @Nullable Applied applied)
-            implements Statement {}
+            implements Statement {
+        /// Whether it reads before it writes, apart from its conditions: for a list operation, or for row images.
+        public boolean readsFirst() {
+            return plan.readsFirst() || table.changeFeed().hasImages();
+        }
+    }
 
     /// A batch written out as one statement.
     record Batch(RequestHandler.BatchKind kind, List<Write> writes, @Nullable ValueTerm timestamp)

@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.capture.ChangeCapture;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.WriteCompletion;
@@ -104,6 +105,7 @@ final class Writing {
         ViewWriteLimit.check(table, worker.mutationBytes);
         admission.admitWrite(table, worker.workspace.partitionKey, begun);
         meter.sample(table, worker.workspace.partitionKey, worker.mutationBytes.length());
+        ChangeCapture.mark(table, worker.mutationBytes);
         if (request.isTraced()) {
             Trace.tell(() -> "Writing to " + plan.table());
         }
@@ -166,7 +168,7 @@ final class Writing {
 
         /// Whether it depends on what is there.
         boolean isDependent() {
-            return isConditional() || write.plan().readsFirst();
+            return isConditional() || write.readsFirst();
         }
     }
 
@@ -206,7 +208,7 @@ final class Writing {
         boolean isDependent = false;
         for (Part part : parts) {
             isDependent |= part.isDependent();
-            if (!ioAllowed && part.write().plan().readsFirst()) {
+            if (!ioAllowed && part.write().readsFirst()) {
                 return Outcome.NEEDS_IO;
             }
         }

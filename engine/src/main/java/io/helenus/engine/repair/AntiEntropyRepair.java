@@ -90,7 +90,7 @@ public final class AntiEntropyRepair {
 
     private void stream(ClusterState state, KeyspaceSchema keyspace) throws ReplicaSyncException {
         List<RepairPlan.Part> parts = RepairPlan.of(state, keyspace);
-        Collection<TableSchema> tables = keyspace.tables().values();
+        Collection<TableSchema> tables = keyspace.storedTables();
         if (parts.isEmpty() || tables.isEmpty()) {
             return;
         }

@@ -4,6 +4,7 @@ import io.helenus.engine.archive.read.ArchivePart;
 import io.helenus.engine.archive.read.NotRestorableException;
 import io.helenus.engine.archive.read.RestorePoint;
 import io.helenus.engine.backup.objects.DamagedObjectException;
+import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.write.ImportWriter;
 import io.helenus.engine.error.CqlException;
@@ -182,9 +183,18 @@ final class RestoreJob {
         while (true) {
             done = writeParts(parts, done);
             if (done == parts.size()) {
+                recordLoad();
                 return state.with(Status.COMPLETED, checkpoint(parts, done), state.message());
             }
             commit(state.with(Status.RUNNING, checkpoint(parts, done), state.message()));
+        }
+    }
+
+    private void recordLoad() throws TransientException {
+        try {
+            new ChangeEvents(environment.coordinator()).recordLoad(table.id());
+        } catch (IOException e) {
+            throw new TransientException(String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -86,6 +86,18 @@ public final class KeyspaceSchema {
         return tables;
     }
 
+    /// All that replicas store: the [#tables], each followed by its change log if it has one.
+    public List<TableSchema> storedTables() {
+        List<TableSchema> stored = new ArrayList<>(tables.size());
+        for (TableSchema table : tables.values()) {
+            stored.add(table);
+            if (table.changeLog() != null) {
+                stored.add(table.changeLog());
+            }
+        }
+        return stored;
+    }
+
     public @Nullable TableSchema table(String tableName) {
         return tables.get(tableName);
     }

@@ -31,7 +31,7 @@ public final class Schema {
             if (byName.put(keyspace.name(), keyspace) != null) {
                 throw new IllegalArgumentException("keyspace " + keyspace.name() + " twice");
             }
-            for (TableSchema table : keyspace.tables().values()) {
+            for (TableSchema table : keyspace.storedTables()) {
                 TableSchema other = byId.put(table.id(), table);
                 if (other != null) {
                     throw new IllegalArgumentException(
@@ -72,6 +72,7 @@ public final class Schema {
         return keyspace == null ? null : keyspace.table(tableName);
     }
 
+    /// Also finds change logs.
     public @Nullable TableSchema table(UUID tableId) {
         return tablesById.get(tableId);
     }

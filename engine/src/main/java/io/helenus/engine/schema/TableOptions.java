@@ -2,15 +2,18 @@ package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.options.CachingParams;
+import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.schema.options.ColdStorageOption;
 import io.helenus.engine.schema.options.CompactionParams;
 import io.helenus.engine.schema.options.CompressionParams;
+import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.DateTieredCompaction;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.Properties;
 import io.helenus.engine.schema.options.ReadRepair;
 import io.helenus.engine.schema.options.SpeculativeRetry;
 import io.helenus.engine.schema.options.TombstoneGc;
+import io.helenus.engine.schema.options.TransactionalMode;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// The options of a table, all valid, each with a value. Names and defaults are Cassandra 5.0's.
 ///
 /// `minIndexInterval`, `maxIndexInterval` and `crcCheckChance` say something about files that are
-/// laid out differently from ours. They are kept for the tools that set and show them. So is `cdc`, which does
-/// nothing in a Cassandra either unless `cdc_enabled` is set in its configuration.
+/// laid out differently from ours. They are kept for the tools that set and show them. So is the flag
+/// `cdc = true`, which does nothing in a Cassandra either unless `cdc_enabled` is set in its configuration;
+/// `changeFeed` is the map form of that option.
 public record TableOptions(
         SpeculativeRetry additionalWritePolicy,
         boolean allowAutoSnapshot,
@@ -49,6 +53,9 @@ public record TableOptions(
         TombstoneGc tombstoneGc,
         PartitionRateLimit rateLimit,
         ColdStorageOption coldStorage,
+        ChangeFeedOption changeFeed,
+        TransactionalMode transactionalMode,
+        ConflictResolution conflictResolution,
         CompactStorage compactStorage) {
     public static final int TTL_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
     public static final String MEMTABLE_DEFAULT = "default";
@@ -75,6 +82,9 @@ public record TableOptions(
                     TombstoneGc.REPAIR,
                     PartitionRateLimit.NONE,
                     ColdStorageOption.OFF,
+                    ChangeFeedOption.OFF,
+                    TransactionalMode.OFF,
+                    ConflictResolution.TIMESTAMP,
                     CompactStorage.NONE);
 
     /// Below this a bloom filter would need more bits and hashes than it may have.
@@ -96,7 +106,8 @@ public record TableOptions(
     private static final String SPECULATIVE_RETRY = "speculative_retry";
     private static final String BLOOM_FP_CHANCE = "bloom_filter_fp_chance";
     private static final String COMPACTION = "compaction";
-    private static final String CDC = "cdc";
+    private static final String CDC = ChangeFeedOption.OPTION;
+    private static final String STORED_CHANGE_FEED = "change_feed";
     private static final String EXTENSIONS = "extensions";
     private static final String MEMTABLE = "memtable";
     private static final String READ_REPAIR = "read_repair";
@@ -135,6 +146,8 @@ public record TableOptions(
                     TombstoneGc.OPTION,
                     PartitionRateLimit.OPTION,
                     ColdStorageOption.OPTION,
+                    TransactionalMode.OPTION,
+                    ConflictResolution.OPTION,
                     ID);
 
     private static final Set<String> KNOWN = known();
@@ -150,14 +163,7 @@ public record TableOptions(
     /// @throws CqlException if one is unknown or wrong, in Cassandra's words
     public TableOptions with(Properties properties, boolean isNewTable, Consumer<String> warnings) {
         properties.requireKnown(KNOWN);
-        for (String name : OBSOLETE) {
-            if (properties.has(name)) {
-                warnings.accept("Table option '" + name + "' has no effect any more.");
-            }
-        }
-        if (properties.has(EXTENSIONS) && !properties.isEmptyMap(EXTENSIONS)) {
-            warnings.accept("Table option 'extensions' has no effect.");
-        }
+        warnOfIneffective(properties, warnings);
         refuseUnsupported(properties);
         Map<String, String> compactionMap = properties.map(COMPACTION);
         CompactionParams newCompaction =
@@ -180,7 +186,7 @@ public record TableOptions(
                         properties.bool(ALLOW_AUTO_SNAPSHOT, allowAutoSnapshot),
                         properties.number(BLOOM_FP_CHANCE, fpChance),
                         caching(properties, warnings),
-                        properties.bool(CDC, cdc),
+                        properties.isText(CDC) ? properties.bool(CDC, cdc) : cdc,
                         orElse(properties.text(COMMENT), comment),
                         newCompaction,
                         newCompression,
@@ -196,19 +202,59 @@ public record TableOptions(
                         tombstoneGc(properties, warnings),
                         rateLimit(properties),
                         coldStorage(properties),
+                        changeFeed(properties),
+                        transactionalMode(properties),
+                        conflictResolution(properties),
                         compactStorage);
         changed.check();
         return changed;
     }
 
+    private static void warnOfIneffective(Properties properties, Consumer<String> warnings) {
+        for (String name : OBSOLETE) {
+            if (properties.has(name)) {
+                warnings.accept("Table option '" + name + "' has no effect any more.");
+            }
+        }
+        if (properties.has(EXTENSIONS) && !properties.isEmptyMap(EXTENSIONS)) {
+            warnings.accept("Table option 'extensions' has no effect.");
+        }
+        if (properties.isText(CDC) && properties.bool(CDC, false)) {
+            warnings.accept(
+                    "Table option 'cdc = true' has no effect. For a change feed use cdc = {'enabled': true}.");
+        }
+    }
+
     /// What [#asProperties] gave.
     static TableOptions ofStored(Map<String, Object> stored) {
         Map<String, Object> properties = new HashMap<>(stored);
-        Object compact = properties.remove(CompactStorage.OPTION);
+        // These have stored values that no statement may say.
+        properties
+                .keySet()
+                .removeAll(
+                        List.of(
+                                CompactStorage.OPTION,
+                                TransactionalMode.OPTION,
+                                STORED_CHANGE_FEED));
         TableOptions options = DEFAULT.with(Properties.ofStored(properties), true, _ -> {});
-        return compact == null
-                ? options
-                : options.withCompactStorage(CompactStorage.parse(compact.toString()));
+        if (properties.size() == stored.size()) {
+            return options;
+        }
+        Properties all = Properties.ofStored(stored);
+        Copy copy = options.new Copy();
+        String compact = all.text(CompactStorage.OPTION);
+        if (compact != null) {
+            copy.compactStorage = CompactStorage.parse(compact);
+        }
+        String mode = all.text(TransactionalMode.OPTION);
+        if (mode != null) {
+            copy.transactionalMode = TransactionalMode.valueOf(mode);
+        }
+        Map<String, String> feed = all.map(STORED_CHANGE_FEED);
+        if (feed != null) {
+            copy.changeFeed = ChangeFeedOption.ofStored(feed);
+        }
+        return copy.build();
     }
 
     /// All options but the constant ones, as CREATE TABLE would say them: texts and maps.
@@ -241,6 +287,15 @@ public record TableOptions(
         }
         if (coldStorage.isSet()) { // likewise
             shown.put(ColdStorageOption.OPTION, coldStorage.asMap());
+        }
+        if (changeFeed.isEnabled()) { // likewise
+            shown.put(STORED_CHANGE_FEED, changeFeed.asStored());
+        }
+        if (transactionalMode != TransactionalMode.OFF) { // likewise
+            shown.put(TransactionalMode.OPTION, transactionalMode.name());
+        }
+        if (conflictResolution != ConflictResolution.TIMESTAMP) { // likewise
+            shown.put(ConflictResolution.OPTION, conflictResolution.text());
         }
         if (compactStorage != CompactStorage.NONE) {
             shown.put(CompactStorage.OPTION, compactStorage.text());
@@ -282,6 +337,25 @@ public record TableOptions(
     private ColdStorageOption coldStorage(Properties properties) {
         Map<String, String> map = properties.map(ColdStorageOption.OPTION);
         return map == null ? coldStorage : ColdStorageOption.of(map);
+    }
+
+    /// `cdc = false` disables a feed, and `cdc = true` leaves it as it is.
+    private ChangeFeedOption changeFeed(Properties properties) {
+        if (properties.isText(CDC)) {
+            return properties.bool(CDC, false) ? changeFeed : ChangeFeedOption.OFF;
+        }
+        Map<String, String> map = properties.map(CDC);
+        return map == null ? changeFeed : ChangeFeedOption.of(map);
+    }
+
+    private TransactionalMode transactionalMode(Properties properties) {
+        String text = properties.text(TransactionalMode.OPTION);
+        return text == null ? transactionalMode : TransactionalMode.of(text);
+    }
+
+    private ConflictResolution conflictResolution(Properties properties) {
+        String text = properties.text(ConflictResolution.OPTION);
+        return text == null ? conflictResolution : ConflictResolution.of(text);
     }
 
     /// As [ColdStorageOption#horizon]: an SSTable with no later write timestamp belongs in cold storage.
@@ -368,77 +442,75 @@ public record TableOptions(
 
     /// The options of one of our own tables.
     public TableOptions forSystemTable(String newComment, int gcSeconds, int flushMillis) {
-        return new TableOptions(
-                additionalWritePolicy,
-                allowAutoSnapshot,
-                bloomFilterFpChance,
-                caching,
-                cdc,
-                newComment,
-                compaction,
-                compression,
-                crcCheckChance,
-                defaultTimeToLive,
-                gcSeconds,
-                incrementalBackups,
-                maxIndexInterval,
-                flushMillis,
-                minIndexInterval,
-                readRepair,
-                speculativeRetry,
-                tombstoneGc,
-                rateLimit,
-                coldStorage,
-                compactStorage);
+        Copy copy = new Copy();
+        copy.comment = newComment;
+        copy.gcGraceSeconds = gcSeconds;
+        copy.memtableFlushPeriodMillis = flushMillis;
+        return copy.build();
     }
 
     TableOptions withCompaction(CompactionParams newCompaction, int ttlSeconds) {
-        return new TableOptions(
-                additionalWritePolicy,
-                allowAutoSnapshot,
-                bloomFilterFpChance,
-                caching,
-                cdc,
-                comment,
-                newCompaction,
-                compression,
-                crcCheckChance,
-                ttlSeconds,
-                gcGraceSeconds,
-                incrementalBackups,
-                maxIndexInterval,
-                memtableFlushPeriodMillis,
-                minIndexInterval,
-                readRepair,
-                speculativeRetry,
-                tombstoneGc,
-                rateLimit,
-                coldStorage,
-                compactStorage);
+        Copy copy = new Copy();
+        copy.compaction = newCompaction;
+        copy.defaultTimeToLive = ttlSeconds;
+        return copy.build();
     }
 
     public TableOptions withCompactStorage(CompactStorage form) {
-        return new TableOptions(
-                additionalWritePolicy,
-                allowAutoSnapshot,
-                bloomFilterFpChance,
-                caching,
-                cdc,
-                comment,
-                compaction,
-                compression,
-                crcCheckChance,
-                defaultTimeToLive,
-                gcGraceSeconds,
-                incrementalBackups,
-                maxIndexInterval,
-                memtableFlushPeriodMillis,
-                minIndexInterval,
-                readRepair,
-                speculativeRetry,
-                tombstoneGc,
-                rateLimit,
-                coldStorage,
-                form);
+        Copy copy = new Copy();
+        copy.compactStorage = form;
+        return copy.build();
+    }
+
+    public TableOptions withChangeFeed(ChangeFeedOption feed) {
+        Copy copy = new Copy();
+        copy.changeFeed = feed;
+        return copy.build();
+    }
+
+    public TableOptions withTransactionalMode(TransactionalMode mode) {
+        Copy copy = new Copy();
+        copy.transactionalMode = mode;
+        return copy.build();
+    }
+
+    /// A mutable copy of the options that are changed without a statement.
+    private final class Copy {
+        String comment = comment();
+        CompactionParams compaction = compaction();
+        int defaultTimeToLive = defaultTimeToLive();
+        int gcGraceSeconds = gcGraceSeconds();
+        int memtableFlushPeriodMillis = memtableFlushPeriodMillis();
+        ChangeFeedOption changeFeed = changeFeed();
+        TransactionalMode transactionalMode = transactionalMode();
+        CompactStorage compactStorage = compactStorage();
+
+        TableOptions build() {
+            return new TableOptions(
+                    additionalWritePolicy,
+                    allowAutoSnapshot,
+                    bloomFilterFpChance,
+                    caching,
+                    cdc,
+                    comment,
+                    compaction,
+                    compression,
+                    crcCheckChance,
+                    defaultTimeToLive,
+                    gcGraceSeconds,
+                    incrementalBackups,
+                    maxIndexInterval,
+                    memtableFlushPeriodMillis,
+                    minIndexInterval,
+                    readRepair,
+                    speculativeRetry,
+                    tombstoneGc,
+                    rateLimit,
+                    coldStorage,
+                    changeFeed,
+                    transactionalMode,
+                    conflictResolution,
+                    compactStorage);
+        }
     }
 }

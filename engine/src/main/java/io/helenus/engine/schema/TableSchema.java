@@ -62,6 +62,7 @@ public final class TableSchema {
     private final boolean hasMultiCell;
     private final boolean isCounter;
     private final boolean hasDescending;
+    private final @Nullable TableSchema changeLog;
 
     private TableSchema(Builder builder) {
         this.id = builder.id;
@@ -105,6 +106,10 @@ public final class TableSchema {
         if (partitionKey.isEmpty()) {
             throw new IllegalArgumentException(this + " has no partition key");
         }
+        this.changeLog =
+                options.changeFeed().isEnabled()
+                        ? ChangeLogTable.of(keyspace, name, options)
+                        : null;
     }
 
     private DroppedCells goneCells() {
@@ -325,6 +330,11 @@ public final class TableSchema {
 
     public boolean isView() {
         return view != null;
+    }
+
+    /// The hidden table that stores its changes; null unless it has a change feed.
+    public @Nullable TableSchema changeLog() {
+        return changeLog;
     }
 
     /// The state of the `RESTORE TABLE` that created it; null for any other table.

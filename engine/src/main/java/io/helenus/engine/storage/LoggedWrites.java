@@ -74,8 +74,9 @@ final class LoggedWrites {
             TableStore table, byte[] mutation, int offset, int length, WriteCallback later) {
         requireResolved(mutation, offset);
         boolean isDurable = table.settings().durableWrites();
-        if (isDurable && isForcedFirst()) {
-            return write(new WriteBatch().add(table, mutation, offset, length), true, later);
+        boolean forced = isDurable && isForcedFirst();
+        if (forced || table.changeLog() != null) {
+            return write(new WriteBatch().add(table, mutation, offset, length), forced, later);
         }
         refusals.requireNone();
         flushes.refuseIfFull();
@@ -123,10 +124,25 @@ final class LoggedWrites {
         }
     }
 
-    /// Several mutations as one record.
+    /// Several mutations, and the log rows of their changes, as one record.
     ///
     /// @param forced applied after that has been forced
     WriteOutcome write(WriteBatch batch, boolean forced, WriteCallback later) {
+        if (!batch.mayHaveChanges()) {
+            return writeRecord(batch, forced, later);
+        }
+        WriteBatch all = batch.withLogRows();
+        try {
+            return writeRecord(all, forced, later);
+        } catch (IllegalStateException e) {
+            if (!all.hasClosedTable() || batch.hasClosedTable()) {
+                throw e;
+            }
+            return writeRecord(batch.withLogRows(), forced, later); // a feed was disabled meanwhile
+        }
+    }
+
+    private WriteOutcome writeRecord(WriteBatch batch, boolean forced, WriteCallback later) {
         for (int i = 0; i < batch.count(); i++) {
             requireResolved(batch.array(i), batch.offset(i));
         }
@@ -188,7 +204,7 @@ final class LoggedWrites {
                 bytes,
                 () -> {
                     try {
-                        if (write(copy, forced, later) == WriteOutcome.APPLIED) {
+                        if (writeRecord(copy, forced, later) == WriteOutcome.APPLIED) {
                             later.applied();
                         }
                     } catch (RuntimeException e) {

@@ -19,6 +19,7 @@ import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -42,6 +43,17 @@ import org.jspecify.annotations.Nullable;
 /// swap), taken by threads that may do I/O; `viewLock`, inside it, is held for the swap alone. Event
 /// loops take neither.
 public final class TableStore {
+    /// The log of a table's change feed. Any thread.
+    public interface ChangeLog {
+        /// @throws IllegalStateException if the log could not be opened
+        TableStore store();
+
+        /// The mutation of the log that records a marked mutation of the table.
+        ///
+        /// @param mark the offset of the change mark, which reaches to `end`
+        ByteWriter rowOf(byte[] mutation, int offset, int mark, int end);
+    }
+
     // Constant after construction.
     private final StorageEngine engine;
     private final TableName name;
@@ -66,6 +78,7 @@ public final class TableStore {
     private volatile boolean isTruncated;
     private volatile TableSettings settings;
     private volatile @Nullable AttachedViews followers;
+    private volatile @Nullable ChangeLog changeLog;
     private volatile boolean mayHaveUnlogged; // since it was opened
     private volatile View view; // changed under viewLock
     private volatile @Nullable MissingRanges missing; // changed under fileLock
@@ -191,6 +204,16 @@ public final class TableStore {
     /// @param changed null if nothing follows it any more
     public void followedBy(@Nullable AttachedViews changed) {
         followers = changed;
+    }
+
+    /// Null unless the table has a change feed.
+    public @Nullable ChangeLog changeLog() {
+        return changeLog;
+    }
+
+    /// From now on a mutation with a change mark is written together with its row in this log.
+    public void logChangesTo(@Nullable ChangeLog log) {
+        changeLog = log;
     }
 
     /// Has all of the table have parts of the indexes in its settings.

@@ -1,7 +1,9 @@
 package io.helenus.engine.storage;
 
 import io.helenus.engine.storage.memtable.Memtable;
+import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -103,6 +105,51 @@ public final class WriteBatch {
 
     public int length(int part) {
         return lengths[part];
+    }
+
+    /// Whether a part belongs to a table with a change feed.
+    boolean mayHaveChanges() {
+        for (int i = 0; i < count; i++) {
+            if (tables[i].changeLog() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    boolean hasClosedTable() {
+        return Arrays.stream(tables, 0, count).anyMatch(TableStore::isClosed);
+    }
+
+    /// A batch in which each change mark is replaced by the change's log row. It borrows this one's bytes.
+    WriteBatch withLogRows() {
+        WriteBatch all = new WriteBatch();
+        for (int i = 0; i < count; i++) {
+            all.addWithLogRow(tables[i], arrays[i], offsets[i], lengths[i]);
+        }
+        for (int i = 0; asked != null && i < Math.min(count, asked.length); i++) {
+            AttachedViews who = asked[i];
+            if (who != null) {
+                all.follows(tables[i], who);
+            }
+        }
+        return all;
+    }
+
+    private void addWithLogRow(TableStore table, byte[] mutation, int offset, int length) {
+        TableStore.ChangeLog log = table.changeLog();
+        int end = offset + length;
+        int mark = log == null ? end : MutationReader.operationsEnd(mutation, offset, length);
+        if (log == null || mark == end) {
+            add(table, mutation, offset, length);
+            return;
+        }
+        int partition = MutationReader.partitionOffset(mutation, offset, length);
+        boolean isEvent = mark == partition + RowKeys.partitionLength(mutation, partition);
+        if (!isEvent) {
+            add(table, mutation, offset, mark - offset);
+        }
+        add(log.store(), log.rowOf(mutation, offset, mark, end));
     }
 
     /// The memtable that a part goes to, from when its write group was entered.

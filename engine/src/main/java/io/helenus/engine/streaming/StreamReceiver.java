@@ -281,6 +281,7 @@ final class StreamReceiver implements AutoCloseable {
         }
         file = null;
         key = null;
+        tables.recordLoad(into.schema().id());
         answers.accept(Frames.end(Frames.begin(out, StreamFormat.STORED).writeLong(generation)));
     }
 

@@ -35,4 +35,7 @@ public interface StreamTables {
     /// Applies rows to this node's replica through the write path, with their view updates. Blocks until they are
     /// durable.
     void write(TableStore table, RowCursor rows) throws IOException;
+
+    /// Records a load in the table's change feed, if it has one. Blocks.
+    void recordLoad(UUID table) throws IOException;
 }

@@ -242,7 +242,7 @@ final class AutomaticCleanup {
             long scheduled,
             Function<TableStore, CompletableFuture<Compactions.Outcome>> cleanup)
             throws IOException {
-        for (TableSchema schema : keyspace.tables().values()) {
+        for (TableSchema schema : keyspace.storedTables()) {
             TableStore table = environment.storage().table(schema.id());
             if (table == null || foreign.isEmpty() || !isCurrent(scheduled)) {
                 continue;

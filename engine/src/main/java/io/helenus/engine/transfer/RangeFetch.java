@@ -204,7 +204,7 @@ public final class RangeFetch implements AutoCloseable {
         ClusterState state = environment.cluster().state();
         List<TableFetch> all = new ArrayList<>();
         for (FileSources.Assignment assigned : FileSources.assign(transfers, parts)) {
-            for (TableSchema schema : assigned.parts().getFirst().keyspace().tables().values()) {
+            for (TableSchema schema : assigned.parts().getFirst().keyspace().storedTables()) {
                 if (state.schema().table(schema.id()) != null) {
                     all.add(tableFetch(schema, assigned));
                 }

@@ -303,6 +303,11 @@ class RingRoutesTest {
     /// Knows nothing but the cluster and itself, node 1.
     private final class Control implements NodeControl {
         @Override
+        public void recordLoad(UUID table) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public NodeInfo info() {
             return new NodeInfo(
                     ClusterFixture.host(1),

@@ -12,8 +12,18 @@ public final class Murmur3Token {
     /// The ring's sentinel: before every key.
     public static final long MIN = Long.MIN_VALUE;
 
+    /// The length of the keys of [#keyOf]: one block of the hash.
+    public static final int KEY_BYTES = 16;
+
     private static final long C1 = 0x87c37b91114253d5L;
     private static final long C2 = 0x4cf5ad432745937fL;
+    private static final long F1 = 0xff51afd7ed558ccdL;
+    private static final long F2 = 0xc4ceb9fe1a85ec53L;
+    private static final long C1_INVERSE = inverse(C1);
+    private static final long C2_INVERSE = inverse(C2);
+    private static final long F1_INVERSE = inverse(F1);
+    private static final long F2_INVERSE = inverse(F2);
+    private static final long FIVE_INVERSE = inverse(5);
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -27,6 +37,31 @@ public final class Murmur3Token {
         }
         long hash = hash(key, offset, length);
         return hash == Long.MIN_VALUE ? Long.MAX_VALUE : hash;
+    }
+
+    /// A partition key that has this token, which must not be [#MIN]. Every step of the hash of one block can be
+    /// undone; this starts from the halves `token` and 0.
+    public static byte[] keyOf(long token) {
+        long mixed = (token ^ token >>> 33) * F2_INVERSE;
+        mixed = (mixed ^ mixed >>> 33) * F1_INVERSE;
+        mixed ^= mixed >>> 33;
+        long h1 = 2 * mixed ^ KEY_BYTES;
+        long h2 = -mixed ^ KEY_BYTES;
+        long k2 = Long.rotateRight((h2 - 0x38495ab5) * FIVE_INVERSE - h1, 31);
+        long k1 = Long.rotateRight((h1 - 0x52dce729) * FIVE_INVERSE, 27);
+        byte[] key = new byte[KEY_BYTES];
+        LONG.set(key, 0, Long.rotateRight(k1 * C2_INVERSE, 31) * C1_INVERSE);
+        LONG.set(key, 8, Long.rotateRight(k2 * C1_INVERSE, 33) * C2_INVERSE);
+        return key;
+    }
+
+    /// The multiplicative inverse of an odd number modulo 2^64. Each step of Newton's method doubles the correct bits.
+    private static long inverse(long odd) {
+        long inverse = odd;
+        for (int bits = 3; bits < Long.SIZE; bits *= 2) {
+            inverse *= 2 - odd * inverse;
+        }
+        return inverse;
     }
 
     private static long hash(byte[] key, int offset, int length) {
@@ -75,9 +110,9 @@ public final class Murmur3Token {
 
     private static long finalMix(long k) {
         k ^= k >>> 33;
-        k *= 0xff51afd7ed558ccdL;
+        k *= F1;
         k ^= k >>> 33;
-        k *= 0xc4ceb9fe1a85ec53L;
+        k *= F2;
         k ^= k >>> 33;
         return k;
     }

@@ -94,6 +94,12 @@ class Murmur3TokenTest {
     }
 
     @Property(seed = "1")
+    void everyTokenHasAKey(@ForAll long token) {
+        assertThat(Murmur3Token.of(Murmur3Token.keyOf(token), 0, Murmur3Token.KEY_BYTES))
+                .isEqualTo(token == Murmur3Token.MIN ? Long.MAX_VALUE : token);
+    }
+
+    @Property(seed = "1")
     void whereTheKeyLiesDoesNotMatter(@ForAll byte[] key) {
         byte[] within = new byte[key.length + 5];
         System.arraycopy(key, 0, within, 3, key.length);

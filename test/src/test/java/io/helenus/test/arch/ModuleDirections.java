@@ -71,6 +71,7 @@ abstract class ModuleDirections {
                         "commitlog",
                         "gossip",
                         "sstable",
+                        "engine.changelog",
                         "engine.cluster",
                         "engine.compaction",
                         "engine.error",
@@ -94,6 +95,7 @@ abstract class ModuleDirections {
                                 "coordinator.request",
                                 "coordinator.write",
                                 "coordinator.read",
+                                "capture",
                                 "ratelimit",
                                 "hints",
                                 "batchlog",
@@ -164,6 +166,8 @@ abstract class ModuleDirections {
                         "engine.error",
                         "engine.metadatalog",
                         "engine.storage"),
+                Layer.of(
+                        "engine.changelog", "gossip", "sstable", "engine.schema", "engine.storage"),
                 Layer.of("engine.compaction", "commitlog", "sstable", "engine.storage"),
                 Layer.of(
                         "engine.view",
@@ -206,6 +210,8 @@ abstract class ModuleDirections {
                         "engine.coordinator.read",
                         "engine.coordinator.request",
                         "engine.coordinator.write",
+                        "engine.capture",
+                        "engine.changelog",
                         "engine.clock",
                         "engine.paxos",
                         "engine.placement",

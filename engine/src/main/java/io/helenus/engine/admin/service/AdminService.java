@@ -15,6 +15,7 @@ import io.helenus.engine.cluster.ReplicaShortage;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.messaging.PeerStatistics;
 import io.helenus.engine.messaging.VerbStatistics;
 import io.helenus.engine.repair.AntiEntropyRepair;
@@ -67,6 +68,7 @@ public final class AdminService implements NodeControl {
     private final Supplier<NodeInfo> info;
     private final ClusterViewSource cluster;
     private final Supplier<List<ViewBuildTables.Status>> viewBuilds;
+    private final ChangeEvents changeEvents;
     private final LongSupplier wallMicros;
     private final long startedMicros;
     private final Executor workers;
@@ -94,10 +96,12 @@ public final class AdminService implements NodeControl {
             @Nullable RangeMovements movements,
             @Nullable Internode internode,
             Supplier<List<ViewBuildTables.Status>> viewBuilds,
+            ChangeEvents changeEvents,
             Executor workers,
             Executor repairs,
             LongSupplier wallMicros) {
         this.viewBuilds = viewBuilds;
+        this.changeEvents = changeEvents;
         this.clusterName = clusterName;
         this.storage = storage;
         this.storageFailures = storageFailures;
@@ -414,6 +418,11 @@ public final class AdminService implements NodeControl {
                 };
         repairs.execute(work);
         return end;
+    }
+
+    @Override
+    public void recordLoad(UUID table) throws IOException {
+        changeEvents.recordLoad(table);
     }
 
     /// Rows of a cluster that an earlier release has made are given to those who are asked for them.

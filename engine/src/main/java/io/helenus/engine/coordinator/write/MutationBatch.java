@@ -28,6 +28,14 @@ public final class MutationBatch {
         return this;
     }
 
+    /// To be called after appending to its mutations.
+    public void mutationsChanged() {
+        writes.clear();
+        for (int i = 0; i < tables.size(); i++) {
+            writes.add(tables.get(i).store(), mutations.get(i));
+        }
+    }
+
     public int count() {
         return writes.count();
     }

@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator.write;
 
+import io.helenus.engine.changelog.ChangeMark;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.request.WriteType;
@@ -66,6 +67,13 @@ public final class ReplayWriter {
                     ReplicatedTable table = PAXOS_TABLE.equals(id) ? null : tables.apply(id);
                     if (table != null && !table.replicas().areHereOnly()) {
                         isPlace[0] &= replicas(table, array, offset, length).isSettledAt(node);
+                        int mark = table.findChange(array, offset, length);
+                        if (mark != ChangeMark.NONE) {
+                            isPlace[0] &=
+                                    table.replicas()
+                                            .of(ChangeMark.stream(array, mark))
+                                            .isSettledAt(node);
+                        }
                     }
                 });
         return isPlace[0];

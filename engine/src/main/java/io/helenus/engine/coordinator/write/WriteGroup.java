@@ -67,6 +67,7 @@ public final class WriteGroup {
 
     void add(ReplicatedTable table, byte[] mutation, int offset, int length) {
         WritePayload.add(payload, table.id(), mutation, offset, length);
+        table.placeChange(payload.array(), payload.length() - length, length, replicas);
         graceSeconds = Math.min(graceSeconds, table.graceSeconds());
     }
 

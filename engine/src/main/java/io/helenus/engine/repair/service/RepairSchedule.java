@@ -71,11 +71,11 @@ final class RepairSchedule {
         planner = new SegmentPlanner(environment);
     }
 
-    /// The user tables and views of a cluster.
+    /// The user tables, views and change logs of a cluster.
     static List<TableSchema> tables(ClusterState state) {
         return state.schema().keyspaces().values().stream()
                 .filter(keyspace -> !SchemaNames.isSystem(keyspace.name()))
-                .flatMap(keyspace -> keyspace.tables().values().stream())
+                .flatMap(keyspace -> keyspace.storedTables().stream())
                 .toList();
     }
 

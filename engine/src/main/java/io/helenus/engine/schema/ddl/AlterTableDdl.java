@@ -335,6 +335,7 @@ final class AlterTableDdl {
             throw CqlException.invalid("Cannot set default_time_to_live on a table with counters");
         }
         ViewDdl.requireGrace(keyspace, table, options);
-        return new SchemaTransformation.AlterOptions(table.keyspace(), table.name(), options);
+        return new SchemaTransformation.AlterOptions(
+                table.keyspace(), table.name(), TableOptionRules.altered(table, options, context));
     }
 }

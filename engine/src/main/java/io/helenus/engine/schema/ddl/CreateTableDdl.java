@@ -93,12 +93,9 @@ final class CreateTableDdl {
         checkCounters(primaryKey, options);
         checkName(keyspace, name);
         requireFewColumns();
+        UUID id = context.newId(schema, properties.uuid(TableOptions.ID));
         return new SchemaTransformation.CreateTable(
-                masked(
-                        build(
-                                primaryKey,
-                                options,
-                                context.newId(schema, properties.uuid(TableOptions.ID)))));
+                TableOptionRules.apply(null, masked(build(primaryKey, options, id)), context));
     }
 
     /// What is wrong whatever the schema is.

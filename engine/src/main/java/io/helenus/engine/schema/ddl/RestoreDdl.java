@@ -75,7 +75,9 @@ public record RestoreDdl(
         copyIndexes(table, into, warnings);
         return missing.isEmpty()
                 ? new DdlPlan(
-                        new SchemaTransformation.CreateTable(table.restore(restore).build()),
+                        new SchemaTransformation.CreateTable(
+                                TableOptionRules.apply(
+                                        null, table.restore(restore).build(), context)),
                         warnings)
                 : new DdlPlan(new SchemaTransformation.CreateType(missing.getFirst()), List.of());
     }

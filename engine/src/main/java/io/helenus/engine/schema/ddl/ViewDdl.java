@@ -91,8 +91,9 @@ final class ViewDdl {
                     "Cannot set default_time_to_live for a materialized view. Data in a materialized view always expire at the same time than the corresponding data in the parent table.");
         }
         CreateTableDdl.checkName(keyspaceName, name);
-        return new SchemaTransformation.CreateTable(
-                columns.build(context.newId(schema, properties.uuid(TableOptions.ID)), options));
+        TableSchema view =
+                columns.build(context.newId(schema, properties.uuid(TableOptions.ID)), options);
+        return new SchemaTransformation.CreateTable(TableOptionRules.apply(null, view, context));
     }
 
     /// Whether columns are descending, by name in the order that the statement has; empty if it has none.
@@ -158,7 +159,8 @@ final class ViewDdl {
             throw CqlException.invalid(
                     "Forbidden default_time_to_live detected for a materialized view. Data in a materialized view always expire at the same time than the corresponding data in the parent table. default_time_to_live must be set to zero, see CASSANDRA-12868 for more information");
         }
-        return new SchemaTransformation.AlterOptions(keyspace, view.name(), options);
+        return new SchemaTransformation.AlterOptions(
+                keyspace, view.name(), TableOptionRules.altered(view, options, context));
     }
 
     @Nullable SchemaTransformation drop(String keyspace, DropView drop) {

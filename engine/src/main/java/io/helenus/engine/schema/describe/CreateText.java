@@ -11,8 +11,10 @@ import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.ColdStorageOption;
+import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.TombstoneGc;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
@@ -214,7 +216,8 @@ final class CreateText {
         all.add("allow_auto_snapshot = " + options.allowAutoSnapshot());
         all.add("bloom_filter_fp_chance = " + options.bloomFilterFpChance());
         all.add("caching = " + literal(options.caching().asMap()));
-        all.add("cdc = " + options.cdc());
+        boolean hasFeed = options.changeFeed().isEnabled();
+        all.add("cdc = " + (hasFeed ? literal(options.changeFeed().asMap()) : options.cdc()));
         all.add(comment);
         all.add("compaction = " + literal(options.compaction().asMap()));
         all.add("compression = " + literal(options.compression().options()));
@@ -229,16 +232,30 @@ final class CreateText {
         all.add("min_index_interval = " + options.minIndexInterval());
         all.add("read_repair = " + literal(options.readRepair().name()));
         all.add("speculative_retry = " + literal(options.speculativeRetry().toString()));
-        if (options.tombstoneGc() != TombstoneGc.REPAIR) { // Cassandra refuses the option
+        addOwnOptions(options, all);
+        return all;
+    }
+
+    /// Cassandra 5.0 refuses these options, so they are left out if they have their defaults.
+    private static void addOwnOptions(TableOptions options, List<String> all) {
+        if (options.tombstoneGc() != TombstoneGc.REPAIR) {
             all.add(TombstoneGc.OPTION + " = " + literal(options.tombstoneGc().asMap()));
         }
-        if (options.rateLimit().isSet()) { // likewise
+        if (options.rateLimit().isSet()) {
             all.add(PartitionRateLimit.OPTION + " = " + literal(options.rateLimit().asMap()));
         }
-        if (options.coldStorage().isSet()) { // likewise
+        if (options.coldStorage().isSet()) {
             all.add(ColdStorageOption.OPTION + " = " + literal(options.coldStorage().asMap()));
         }
-        return all;
+        if (options.transactionalMode() != TransactionalMode.OFF) {
+            all.add(TransactionalMode.OPTION + " = " + literal(options.transactionalMode().text()));
+        }
+        if (options.conflictResolution() != ConflictResolution.TIMESTAMP) {
+            all.add(
+                    ConflictResolution.OPTION
+                            + " = "
+                            + literal(options.conflictResolution().text()));
+        }
     }
 
     private static void appendDrop(StringBuilder text, TableSchema table, DroppedColumn dropped) {

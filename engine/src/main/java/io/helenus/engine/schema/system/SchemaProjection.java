@@ -12,6 +12,9 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.ViewSchema;
+import io.helenus.engine.schema.options.ChangeFeedOption;
+import io.helenus.engine.schema.options.ConflictResolution;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.Wire;
@@ -20,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -152,7 +156,7 @@ final class SchemaProjection {
         TableOptions options = shown.options();
         row.text("keyspace_name", shown.keyspace())
                 .set("id", Wire.uuid(shown.id()))
-                .set("extensions", Wire.texts(List.of()))
+                .set("extensions", Wire.textMap(extensions(options)))
                 .set("dclocal_read_repair_chance", Wire.float64(0))
                 .set("read_repair_chance", Wire.float64(0))
                 .text("additional_write_policy", options.additionalWritePolicy().toString())
@@ -176,6 +180,24 @@ final class SchemaProjection {
             row.set("incremental_backups", Wire.bool(false));
         }
         return row;
+    }
+
+    /// The options that Cassandra 5.0 has no column for, and that change how clients use the table. The values are UTF-8.
+    private static Map<String, String> extensions(TableOptions options) {
+        Map<String, String> extensions = new TreeMap<>();
+        if (options.changeFeed().isEnabled()) {
+            options.changeFeed()
+                    .asMap()
+                    .forEach((name, value) ->
+                            extensions.put(ChangeFeedOption.OPTION + "." + name, value));
+        }
+        if (options.transactionalMode() != TransactionalMode.OFF) {
+            extensions.put(TransactionalMode.OPTION, options.transactionalMode().text());
+        }
+        if (options.conflictResolution() != ConflictResolution.TIMESTAMP) {
+            extensions.put(ConflictResolution.OPTION, options.conflictResolution().text());
+        }
+        return extensions;
     }
 
     private static List<String> flags(TableSchema table) {

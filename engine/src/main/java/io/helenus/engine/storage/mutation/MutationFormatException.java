@@ -9,7 +9,7 @@ public final class MutationFormatException extends RuntimeException {
 
     private final @Nullable NewerVersionException newer;
 
-    MutationFormatException(String message) {
+    public MutationFormatException(String message) {
         super(message);
         newer = null;
     }

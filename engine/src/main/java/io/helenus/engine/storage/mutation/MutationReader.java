@@ -94,14 +94,41 @@ public final class MutationReader {
         return at + 1;
     }
 
-    /// Moves to the next operation.
+    /// Where the change mark of a valid mutation begins, or its end if it has none.
+    public static int operationsEnd(byte[] array, int offset, int length) {
+        int at = partitionOffset(array, offset, length);
+        at += RowKeys.partitionLength(array, at);
+        while (at < offset + length && array[at] != MutationWriter.CHANGE_MARK) {
+            boolean isEntry = array[at] == MutationWriter.ENTRY;
+            at = skipSized(array, skipSized(array, at + 1));
+            at += isEntry ? 0 : Long.BYTES + Integer.BYTES;
+        }
+        return at;
+    }
+
+    private static int skipSized(byte[] array, int from) {
+        int at = from;
+        int length = 0;
+        for (int shift = 0; ; shift += 7) {
+            length |= (array[at] & 0x7f) << shift;
+            if (array[at++] >= 0) {
+                return at + length;
+            }
+        }
+    }
+
+    /// Moves to the next operation. A change mark is none: it ends them.
     public Operation next() {
         if (at == end) {
             return Operation.END;
         }
         int code = array[at];
         if (code != MutationWriter.ENTRY && code != MutationWriter.RANGE_DELETION) {
-            throw new MutationFormatException("Operation %d is unknown".formatted(code));
+            if (code != MutationWriter.CHANGE_MARK) {
+                throw new MutationFormatException("Operation %d is unknown".formatted(code));
+            }
+            need(at, MutationWriter.CHANGE_MARK_BYTES_MIN);
+            return Operation.END;
         }
         firstLength = length(at + 1);
         firstOffset = varintEnd;

@@ -17,6 +17,12 @@ public final class MutationWriter {
     static final int ENTRY = 1;
     static final int RANGE_DELETION = 2;
 
+    /// Begins the trailer that declares a mutation to be a change of its table's feed.
+    public static final int CHANGE_MARK = 3;
+
+    /// Without its optional fields.
+    static final int CHANGE_MARK_BYTES_MIN = 31;
+
     private static final byte[] PARTITION_START = {RowKeys.POSITION_PARTITION};
     private static final byte[] PARTITION_END = {RowKeys.BOUND_AFTER};
 

@@ -30,6 +30,10 @@
 /// |                | timestamp     | i64         |                                                |
 /// |                | deletion time | u32         |                                                |
 ///
+/// From feature level 5 on, a mutation of a table with a change feed may end with code 3 and a change mark
+/// ([io.helenus.engine.changelog]). Messages, hints, the batchlog and Paxos state keep it; the commit log has the change's log
+/// row instead.
+///
 /// A mutation whose first byte is `82` contains counter increments, whose shards do not belong to a node yet. A
 /// replica of the counters converts them into its own shards and writes those as version 2. Storage rejects `82`.
 ///

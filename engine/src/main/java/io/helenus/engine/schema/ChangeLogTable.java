@@ -1,0 +1,82 @@
+package io.helenus.engine.schema;
+
+import io.helenus.engine.schema.options.ChangeFeedOption;
+import io.helenus.engine.schema.options.CompactionParams;
+import io.helenus.engine.schema.options.TombstoneGc;
+import io.helenus.engine.types.NativeType;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/// Derives the definition of a table's change log from the table. The log is stored, repaired and streamed like a table,
+/// but is not in the metadata log, and no statement can name it.
+public final class ChangeLogTable {
+    /// The id of the column that holds the change.
+    public static final int CHANGE_COLUMN = 4;
+
+    /// Not allowed in the name of a user's table.
+    private static final String SUFFIX = "$changes";
+
+    /// The log takes up to one window more disk space than its TTL implies.
+    private static final int WINDOWS_PER_TTL = 24;
+
+    private static final int EXPIRED_CHECK_SECONDS_MAX = 600;
+    private static final int FLUSH_SECONDS_MIN = 10;
+
+    private ChangeLogTable() {}
+
+    public static boolean isLog(TableSchema table) {
+        return table.name().endsWith(SUFFIX);
+    }
+
+    static TableSchema of(String keyspace, String name, TableOptions base) {
+        int kept = Math.min(name.length(), SchemaNames.TABLE_CHARACTERS_MAX - SUFFIX.length());
+        return TableSchema.builder(
+                        keyspace,
+                        name.substring(0, kept) + SUFFIX,
+                        base.changeFeed().history().logId())
+                .partitionKey("stream", NativeType.BLOB)
+                .clustering("time", NativeType.BIGINT)
+                .clustering("origin", NativeType.BIGINT)
+                .clustering("position", NativeType.INT)
+                .regular("change", NativeType.BLOB)
+                .options(options(base))
+                .build();
+    }
+
+    /// Rows are never overwritten or deleted, so an expired SSTable can be dropped at once, whatever it overlaps.
+    /// Snapshots leave the log out: a restored table begins a new feed.
+    private static TableOptions options(TableOptions base) {
+        ChangeFeedOption feed = base.changeFeed();
+        int windowSeconds = Math.max(1, feed.ttlSeconds() / WINDOWS_PER_TTL);
+        CompactionParams compaction =
+                CompactionParams.of(
+                        CompactionParams.Strategy.TIME_WINDOW,
+                        Map.of(
+                                CompactionParams.COMPACTION_WINDOW_UNIT,
+                                "MINUTES",
+                                CompactionParams.COMPACTION_WINDOW_SIZE,
+                                Integer.toString(Math.ceilDiv(windowSeconds, 60)),
+                                CompactionParams.EXPIRED_CHECK_SECONDS,
+                                Integer.toString(
+                                        Math.min(windowSeconds, EXPIRED_CHECK_SECONDS_MAX)),
+                                CompactionParams.UNSAFE_EXPIRATION,
+                                "true"));
+        long flushMillis = TimeUnit.SECONDS.toMillis(Math.max(FLUSH_SECONDS_MIN, windowSeconds));
+        return TableOptions.ofStored(
+                Map.of(
+                        "compaction",
+                        compaction.asMap(),
+                        "compression",
+                        base.compression().options(),
+                        "memtable_flush_period_in_ms",
+                        flushMillis,
+                        "gc_grace_seconds",
+                        0,
+                        "allow_auto_snapshot",
+                        false,
+                        "incremental_backups",
+                        false,
+                        TombstoneGc.OPTION,
+                        TombstoneGc.TIMEOUT.asMap()));
+    }
+}
