@@ -15,11 +15,12 @@ import statistics
 import subprocess
 import sys
 import tempfile
-import time
 import warnings
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
+
+from nodes import LAUNCHER, cpu_nanos, nanos_since, start_node
 
 with warnings.catch_warnings(action="ignore"):
     from cassandra import ConsistencyLevel
@@ -37,33 +38,6 @@ TABLES = {
     "large_blob": ("blob", os.urandom(1 << 20)),
     "large_map": ("map<int, blob>", {key: os.urandom(1 << 10) for key in range(1 << 10)}),
 }
-
-
-def start_node(stack: ExitStack, helenus: str, work: Path, address: str, seed: str) -> int:
-    log = work / f"{address}.out"
-    command = [helenus, "server", "--data", str(work / address), "--address", address, "--seeds", seed]
-    command += ["--set", f"admin_address={address}"]
-    node = subprocess.Popen(command, stdout=stack.enter_context(log.open("w")), stderr=subprocess.STDOUT)
-    stack.callback(node.wait)
-    stack.callback(node.terminate)
-    while "Helenus is ready" not in log.read_text():
-        if node.poll() is not None:
-            sys.exit(log.read_text())
-        time.sleep(0.1)
-    return node.pid
-
-
-def cpu_nanos(pids: list[int]) -> dict[Path, int]:
-    """By thread, because threads end during a round."""
-    nanos = {}
-    for pid in pids:
-        for thread in Path(f"/proc/{pid}/task").iterdir():
-            try:
-                if "Compiler" not in (thread / "comm").read_text():
-                    nanos[thread] = int((thread / "schedstat").read_text().split()[0])
-            except OSError:
-                continue
-    return nanos
 
 
 def prepare(session: Any, text: str, level: int) -> Any:
@@ -93,7 +67,7 @@ def micros_per_read(session: Any, select: Any, pids: list[int], reads: int) -> f
     keys = [(i % ROWS,) for i in range(reads)]
     before = cpu_nanos(pids)
     results = execute_concurrent_with_args(session, select, keys, concurrency=IN_FLIGHT)
-    nanos = sum(after - before.get(thread, 0) for thread, after in cpu_nanos(pids).items())
+    nanos = nanos_since(before, pids)
     if [tuple(rows.one()) for _, rows in results] != keys:
         sys.exit(f"Wrong values from {select.query_string}")
     return nanos / 1000 / reads
@@ -104,7 +78,7 @@ def main() -> None:
     parser.add_argument("--network", default="127.0.0")
     parser.add_argument("--rounds", type=int, default=30)
     parser.add_argument("--reads", type=int, default=4000, help="per table and round")
-    parser.add_argument("--helenus", default=str(Path(__file__).resolve().parents[2] / "tools/bin/helenus"))
+    parser.add_argument("--helenus", default=LAUNCHER)
     options = parser.parse_args()
     addresses = [f"{options.network}.{node}" for node in (1, 2, 3)]
     with ExitStack() as stack:

@@ -108,6 +108,11 @@ final class ReadGuard {
         startCommand();
     }
 
+    /// Counts rows that were not read from a table.
+    void addRows(int count) {
+        rows += count;
+    }
+
     /// Live rows that the request has scanned.
     int rows() {
         return rows + tally.liveRows();

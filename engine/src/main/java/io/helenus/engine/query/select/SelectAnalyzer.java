@@ -13,6 +13,7 @@ import io.helenus.engine.query.selector.Aggregate;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.JsonObject;
 import io.helenus.engine.query.selector.Masks;
+import io.helenus.engine.query.selector.RowFunctions;
 import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.selector.SelectorBinder;
 import io.helenus.engine.query.term.ColumnSpec;
@@ -37,9 +38,21 @@ public final class SelectAnalyzer {
     private final TermBinder binder;
     private final FetchedColumns fetched;
     private final Masks masks;
+    private final RowFunctions rowFunctions;
 
     /// @param hidden what the table's rows have beside its columns
     public SelectAnalyzer(TableSchema table, HiddenCells hidden, TermBinder binder, Masks masks) {
+        this(table, hidden, binder, masks, RowFunctions.NONE);
+    }
+
+    /// For rows that have further functions.
+    public SelectAnalyzer(
+            TableSchema table,
+            HiddenCells hidden,
+            TermBinder binder,
+            Masks masks,
+            RowFunctions rowFunctions) {
+        this.rowFunctions = rowFunctions;
         this.masks = masks;
         this.table = table;
         this.binder = binder;
@@ -51,7 +64,8 @@ public final class SelectAnalyzer {
         Select.ByNearest byNearest = NearestAnalyzer.of(select);
         List<Selector> selectors = new ArrayList<>();
         List<ColumnSpec> specs = new ArrayList<>();
-        SelectorBinder selectorBinder = new SelectorBinder(table, binder, fetched, masks);
+        SelectorBinder selectorBinder =
+                new SelectorBinder(table, binder, fetched, masks, rowFunctions);
         selection(select, selectorBinder, selectors, specs);
         if (select.json()) {
             Selector row = new Selector.Call(new JsonObject(specs), selectors);
@@ -133,7 +147,7 @@ public final class SelectAnalyzer {
                 grouping,
                 aggregateFunctions,
                 returnsRowsAsStored && readsOneEntry(where),
-                fingerprint(text));
+                fingerprint(select, text));
     }
 
     /// Whether the statement names one row, and all of that row is one stored entry.
@@ -147,10 +161,11 @@ public final class SelectAnalyzer {
                 && !table.isVirtual();
     }
 
-    private long fingerprint(String text) {
+    private long fingerprint(Select select, String text) {
         CRC32C crc = new CRC32C();
         crc.update(text.getBytes(StandardCharsets.UTF_8));
-        return crc.getValue() << 32 ^ table.id().hashCode();
+        // A change feed and its table must not accept each other's paging states.
+        return crc.getValue() << 32 ^ table.id().hashCode() ^ (select.changes() == null ? 0 : 1);
     }
 
     private void selection(

@@ -20,6 +20,7 @@ import io.helenus.sstable.model.ReadLimitException;
 import io.helenus.sstable.model.RowReader;
 import java.net.InetSocketAddress;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// Runs SELECTs one after the other, on the thread that owns it: first [#begin], which says what is read, then
@@ -277,6 +278,28 @@ public final class SelectExecution {
         } catch (ReadLimitException e) {
             throw guard.failure(selectPlan, request, rows.partition());
         }
+        finish(selectPlan, request, body);
+    }
+
+    /// Executes a plan over rows that the caller supplies, on a thread that may block.
+    public void executeSupplied(
+            SelectPlan selectPlan,
+            Request request,
+            Consumer<SuppliedPage> source,
+            ByteWriter body) {
+        start(selectPlan, request, true);
+        if (request.guardrails != null) {
+            guard(selectPlan, request, request.guardrails);
+        }
+        bindValues(selectPlan, request);
+        SuppliedPage supplied =
+                new SuppliedPage(page, budget, workspace.evaluation, values.resumed());
+        try {
+            source.accept(supplied);
+        } catch (ReadLimitException e) {
+            throw guard.failure(selectPlan, request, rows.partition());
+        }
+        guard.addRows(supplied.rows());
         finish(selectPlan, request, body);
     }
 

@@ -11,6 +11,7 @@
 /// | `OfferedRows`    | decodes and filters rows, and passes the matches to the page     |
 /// | `PageWriter`     | writes rows or groups, and enforces the limits                   |
 /// | `RowCopier`      | the fast path: copies runs of rows by the plan's `CopyPlan`      |
+/// | `SuppliedPage`   | takes rows from another source, such as a change feed            |
 /// | `ReadBudget`     | limits the work that one read does on an event loop              |
 /// | `ReadGuard`      | enforces the tombstone and read size thresholds                  |
 ///

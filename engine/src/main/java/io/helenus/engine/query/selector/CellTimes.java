@@ -63,7 +63,7 @@ public final class CellTimes {
         return this;
     }
 
-    int count() {
+    public int count() {
         return to - from;
     }
 

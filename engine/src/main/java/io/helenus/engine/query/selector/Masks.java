@@ -38,7 +38,12 @@ public final class Masks {
         for (ColumnSchema column : table.columns()) {
             MaskSchema mask = column.mask();
             if (mask != null) {
-                masks.put(column.name(), new Mask(resolve(column, mask, functions), mask));
+                byte[] @Nullable [] constants =
+                        mask.arguments().stream()
+                                .map(MaskSchema.Argument::bytes)
+                                .toArray(byte[][]::new);
+                masks.put(
+                        column.name(), new Mask(resolve(column, mask, functions), constants, true));
             }
         }
         return new Masks(masks);
@@ -56,6 +61,17 @@ public final class Masks {
                 new QualifiedName(Identifier.of(mask.keyspace()), Identifier.of(mask.function()));
         return functions.resolve(
                 new Term.FunctionCall(name, arguments), column.type(), new StoredTypes(types));
+    }
+
+    /// The same masks for rows in which null means that a column was not written, so that it has to stay null.
+    public Masks exceptNulls() {
+        Map<String, Mask> masks = new HashMap<>(byColumn);
+        masks.replaceAll((_, mask) -> new Mask(mask.function, mask.constants, false));
+        return new Masks(masks);
+    }
+
+    public boolean appliesTo(ColumnSchema column) {
+        return byColumn.containsKey(column.name());
     }
 
     /// Whether a mask is a user-defined function, which must not run on an event loop.
@@ -86,17 +102,19 @@ public final class Masks {
     private static final class Mask {
         private final ScalarFunction function;
         private final byte[] @Nullable [] constants;
+        private final boolean masksNull;
 
-        Mask(ScalarFunction function, MaskSchema schema) {
+        Mask(ScalarFunction function, byte[] @Nullable [] constants, boolean masksNull) {
             this.function = function;
-            constants =
-                    schema.arguments().stream()
-                            .map(MaskSchema.Argument::bytes)
-                            .toArray(byte[][]::new);
+            this.constants = constants;
+            this.masksNull = masksNull;
         }
 
         /// Replaces the value in the slice.
         void apply(Evaluation evaluation, Slice value) {
+            if (!masksNull && value.isNull()) {
+                return;
+            }
             Slice[] arguments = new Slice[1 + constants.length];
             arguments[0] = value;
             for (int i = 0; i < constants.length; i++) {

@@ -10,6 +10,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// One item of a select list, computed for each row. Immutable.
@@ -60,6 +61,21 @@ public abstract class Selector {
     static Selector first(Selector column, List<Aggregate> aggregates) {
         aggregates.add(new Aggregate.First(column));
         return new Aggregated(column.type(), aggregates.size() - 1);
+    }
+
+    /// A value that the source of the rows supplies; see [RowFunctions].
+    public static Selector ofRow(CqlType type, BiConsumer<RowValues, Slice> value) {
+        return new Selector(type) {
+            @Override
+            public void evaluate(RowValues row, Slice out) {
+                value.accept(row, out);
+            }
+
+            @Override
+            public Selector ofGroup(List<Aggregate> aggregates) {
+                return first(this, aggregates);
+            }
+        };
     }
 
     /// Writes a row of a result. Stored columns may be as large as they are; beyond the limit of computed values, all

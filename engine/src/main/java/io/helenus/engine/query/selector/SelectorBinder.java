@@ -41,6 +41,7 @@ public final class SelectorBinder {
     private final TermBinder binder;
     private final FetchedColumns fetched;
     private final Masks masks;
+    private final RowFunctions rowFunctions;
     private final PartBinder parts;
     private final AggregateBinder aggregateBinder;
     private final List<Aggregate> aggregates = new ArrayList<>();
@@ -60,7 +61,12 @@ public final class SelectorBinder {
     private final IdentityHashMap<Term, String> users = new IdentityHashMap<>();
 
     public SelectorBinder(
-            TableSchema table, TermBinder binder, FetchedColumns fetched, Masks masks) {
+            TableSchema table,
+            TermBinder binder,
+            FetchedColumns fetched,
+            Masks masks,
+            RowFunctions rowFunctions) {
+        this.rowFunctions = rowFunctions;
         this.masks = masks;
         this.table = table;
         this.binder = binder;
@@ -240,6 +246,10 @@ public final class SelectorBinder {
     }
 
     private Selector call(Term.FunctionCall call) {
+        Selector ofRow = rowFunctions.bind(call);
+        if (ofRow != null) {
+            return ofRow;
+        }
         return AggregateBinder.isAggregate(call) && !binder.functions().isOfUser(call, types)
                 ? aggregated(aggregateBinder.bind(call))
                 : scalar(call);
