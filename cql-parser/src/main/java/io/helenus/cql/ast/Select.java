@@ -31,6 +31,22 @@ public record Select(
         orderBy = List.copyOf(orderBy);
     }
 
+    public Select withSelection(Selection other) {
+        return new Select(
+                json,
+                distinct,
+                other,
+                table,
+                where,
+                groupBy,
+                orderBy,
+                perPartitionLimit,
+                limit,
+                allowFiltering,
+                timeout,
+                changes);
+    }
+
     /// `FROM CHANGES OF table SINCE since [WITH HEARTBEAT]`; without `SINCE`, `since` is [Term#NULL].
     public record Changes(Term since, boolean heartbeat) {}
 

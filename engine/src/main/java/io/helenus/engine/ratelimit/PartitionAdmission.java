@@ -49,6 +49,11 @@ public final class PartitionAdmission {
         }
     }
 
+    /// @param prefix the partition's token, key length and key
+    public void admitRead(ReplicatedTable table, byte[] prefix, long micros) {
+        admitPrefix(PartitionOperation.READ, table, prefix, micros);
+    }
+
     /// @param key the partition key's wire bytes
     public void admitWrite(ReplicatedTable table, ByteWriter key, long micros) {
         if (!tryAdmit(PartitionOperation.WRITE, table, key.array(), 0, key.length(), micros)) {

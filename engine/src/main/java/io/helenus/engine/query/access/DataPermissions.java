@@ -77,6 +77,13 @@ public final class DataPermissions {
         return Requirement.all(all);
     }
 
+    /// What a condition on these columns needs beside SELECT.
+    public static Requirement comparison(TableSchema table, List<ColumnSchema> compared) {
+        List<Requirement> all = new ArrayList<>();
+        requireUnmasked(table, compared, all);
+        return Requirement.all(all);
+    }
+
     public static Requirement truncate(TableSchema table) {
         return Requirement.of(MODIFY, resource(table));
     }

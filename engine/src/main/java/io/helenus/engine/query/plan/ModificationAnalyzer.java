@@ -15,6 +15,7 @@ import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
@@ -209,6 +210,7 @@ public final class ModificationAnalyzer {
             regulars |= !column.isStatic();
             ColumnOperation operation =
                     condition == null
+                                    && table.options().transactionalMode() == TransactionalMode.OFF
                             ? operation(assignment, column)
                             : conditional(assignment, column);
             if (again && operation instanceof AddToCounter more) {
@@ -251,7 +253,7 @@ public final class ModificationAnalyzer {
                 condition);
     }
 
-    /// A conditional write has its partition for itself, and so can count.
+    /// A conditional or transactional write has its partition for itself, and so can count.
     private ColumnOperation conditional(Modification.Assignment assignment, ColumnSchema column) {
         boolean isNumber = AddValue.isNumber(column.type());
         if (assignment instanceof Modification.Add(_, Term value)

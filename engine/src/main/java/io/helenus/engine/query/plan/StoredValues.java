@@ -18,11 +18,11 @@ public interface StoredValues {
             this.value = value;
         }
 
-        byte[] path() {
+        public byte[] path() {
             return path;
         }
 
-        byte[] value() {
+        public byte[] value() {
             return value;
         }
     }

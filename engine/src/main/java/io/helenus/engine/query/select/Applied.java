@@ -43,11 +43,15 @@ public final class Applied {
         return answers[protocolVersion - VERSION_MIN];
     }
 
+    public static ColumnSpec spec(TableSchema table) {
+        return new ColumnSpec(table.keyspace(), table.name(), NAME, NativeType.BOOLEAN);
+    }
+
     /// @param shown columns after it
     static void writeMetadata(
             TableSchema table, List<ColumnSchema> shown, int protocolVersion, ByteWriter body) {
         List<ColumnSpec> specs = new ArrayList<>();
-        specs.add(new ColumnSpec(table.keyspace(), table.name(), NAME, NativeType.BOOLEAN));
+        specs.add(spec(table));
         for (ColumnSchema column : shown) {
             specs.add(new ColumnSpec(table.keyspace(), table.name(), column.name(), column.type()));
         }

@@ -50,6 +50,31 @@ public record SelectPlan(
         aggregateFunctions = List.copyOf(aggregateFunctions);
     }
 
+    /// The same plan without the shortcut for one row, so that its command reads ranges of partitions.
+    public SelectPlan asPartitionRead() {
+        return new SelectPlan(
+                table,
+                where,
+                fetched,
+                wanted,
+                selectors,
+                copyPlan,
+                ofRequest,
+                metadata,
+                filterColumns,
+                limit,
+                perPartitionLimit,
+                distinct,
+                allowFiltering,
+                reversed,
+                sortedColumns,
+                nearest,
+                grouping,
+                aggregateFunctions,
+                false,
+                fingerprint);
+    }
+
     /// Whether several rows may make one of the result.
     public boolean aggregates() {
         return grouping != null;

@@ -15,10 +15,20 @@ public final class Markers {
     /// @param markers all of the statement, in order of appearance
     /// @param partitionKeyColumns how many columns the table's partition key has
     public Markers(List<Term.BindMarker> markers, int partitionKeyColumns) {
-        this.markers = List.copyOf(markers);
-        this.specs = new @Nullable ColumnSpec[markers.size()];
+        this(List.copyOf(markers), new @Nullable ColumnSpec[markers.size()], partitionKeyColumns);
+    }
+
+    private Markers(
+            List<Term.BindMarker> markers, @Nullable ColumnSpec[] specs, int partitionKeyColumns) {
+        this.markers = markers;
+        this.specs = specs;
         this.partitionKeyMarker = new int[partitionKeyColumns];
         java.util.Arrays.fill(partitionKeyMarker, -1);
+    }
+
+    /// The same markers for one statement of a transaction, which has a partition key of its own.
+    public Markers forKeyOf(int partitionKeyColumns) {
+        return new Markers(markers, specs, partitionKeyColumns);
     }
 
     /// Of a definition, which takes no values.

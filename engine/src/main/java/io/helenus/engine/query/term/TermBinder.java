@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Binds terms of the syntax tree to the types of the places that they are written in. One for each
 /// statement being prepared. Error texts are those of Apache Cassandra.
@@ -32,15 +33,37 @@ public final class TermBinder {
     private final Functions functions;
     private final Markers markers;
     private final TermTypes terms;
+    private final @Nullable RowReferences references;
 
     /// Values that were bound before, by the terms that stand for them.
     private final IdentityHashMap<Term, ValueTerm> given = new IdentityHashMap<>();
 
     public TermBinder(TypeResolver types, Functions functions, Markers markers) {
+        this(types, functions, markers, null);
+    }
+
+    private TermBinder(
+            TypeResolver types,
+            Functions functions,
+            Markers markers,
+            @Nullable RowReferences references) {
+        this.references = references;
         this.types = types;
         this.functions = functions;
         this.markers = markers;
-        this.terms = new TermTypes(types, functions);
+        this.terms =
+                references == null
+                        ? new TermTypes(types, functions)
+                        : new ReferenceTypes(types, functions, references);
+    }
+
+    /// A binder for the values of a transaction, with the same markers and functions.
+    public TermBinder withReferences(RowReferences rows) {
+        return new TermBinder(types, functions, markers, rows);
+    }
+
+    public TermTypes termTypes() {
+        return terms;
     }
 
     public Markers markers() {
@@ -87,11 +110,26 @@ public final class TermBinder {
             case Term.FunctionCall _, Term.Cast _, Term.Arithmetic _, Term.Negation _ ->
                     call(term, receiver);
             case Term.TypeHint hint -> hint(hint, receiver);
-            case Term.OfRow row ->
-                    throw CqlException.invalid(
-                            "%s is not a value that %s can take: it refers to a row"
-                                    .formatted(CqlFormatter.format(row), receiver.name()));
+            case Term.OfRow row -> reference(row, receiver);
         };
+    }
+
+    private ValueTerm reference(Term.OfRow row, ColumnSpec receiver) {
+        if (references == null) {
+            throw CqlException.invalid(
+                    "%s is not a value that %s can take: it refers to a row"
+                            .formatted(CqlFormatter.format(row), receiver.name()));
+        }
+        if (terms.fit(row, receiver.type()) == Fit.NONE) {
+            throw CqlException.invalid(
+                    "Type error: cannot assign %s (type %s) to %s (type %s)"
+                            .formatted(
+                                    CqlFormatter.format(row),
+                                    references.typeOf(row).cqlName(),
+                                    receiver.name(),
+                                    receiver.type().cqlName()));
+        }
+        return references.bind(row);
     }
 
     private static ValueTerm literal(Term.Literal literal, ColumnSpec receiver) {

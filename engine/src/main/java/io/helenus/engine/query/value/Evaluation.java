@@ -23,6 +23,7 @@ public final class Evaluation {
     private RequestCalls functionCalls = new RequestCalls(_ -> {});
     private @Nullable Object owner;
     private @Nullable Object made;
+    private @Nullable ReferenceValues references;
 
     public Evaluation(TimeUuids timeUuids) {
         this.timeUuids = timeUuids;
@@ -35,9 +36,24 @@ public final class Evaluation {
         this.nowSeconds = nowSeconds;
         owner = null;
         made = null;
+        references = null;
         arena.clear();
         heldBytes = 0;
         return this;
+    }
+
+    /// Sets the rows that a transaction's references evaluate to, until the next [#start].
+    public void references(ReferenceValues rows) {
+        references = rows;
+    }
+
+    /// @throws CqlException before the rows are read, when only keys are evaluated
+    public ReferenceValues references() {
+        if (references == null) {
+            throw CqlException.invalid(
+                    "A primary key cannot depend on a reference: a transaction must know its rows before it reads");
+        }
+        return references;
     }
 
     /// Where calls of user-defined functions count from here on.
