@@ -30,6 +30,7 @@ import io.helenus.engine.paxos.PaxosAcceptor;
 import io.helenus.engine.paxos.PaxosRequest;
 import io.helenus.engine.paxos.PaxosRequests;
 import io.helenus.engine.paxos.PaxosStatistics;
+import io.helenus.engine.paxos.RegisterWatchList;
 import io.helenus.engine.placement.ClusterReplicas;
 import io.helenus.engine.placement.KeyspaceReplicas;
 import io.helenus.engine.placement.ReplicatedTable;
@@ -48,6 +49,7 @@ import io.helenus.engine.storage.StorageFullException;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.transaction.Transactions;
 import io.helenus.engine.view.update.BaseTableWriter;
 import io.helenus.engine.view.update.ViewUpdateSender;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -76,6 +78,7 @@ public final class Coordinator {
     private final ReplicatedWrites spreadWrites;
     private final ReplicatedCounterWrites spreadCounters;
     private final PaxosRequests paxos;
+    private final Transactions transactions;
     private final HintSender hintSender;
     private final LoggedBatchWriter loggedBatches;
     private final Batchlog batchlog;
@@ -155,7 +158,8 @@ public final class Coordinator {
                         ranges,
                         environment.queued(),
                         environment.readers(),
-                        environment.clock());
+                        environment.clock(),
+                        new RegisterWatchList(environment.nanoTime()));
         paxos =
                 new PaxosRequests(
                         calls,
@@ -166,6 +170,7 @@ public final class Coordinator {
                         random,
                         environment.queued(),
                         new PaxosStatistics());
+        transactions = new Transactions(storage, environment, paxos);
         server =
                 new ReplicaServer(
                         storage,
@@ -191,9 +196,11 @@ public final class Coordinator {
         ClockProbe.start(environment.clock(), replicas.peers(), messenger, environment.timer());
     }
 
-    /// Writes logged batches that their coordinators have left. To be called every second or so; does not wait.
+    /// Finishes the logged batches and transactions that their coordinators have left. To be called every second or so;
+    /// does not wait.
     public void finishBatches() {
         batchlog.look();
+        transactions.recover();
     }
 
     /// Gives others what this node keeps for them, as it is about to leave its cluster and has no clients any more.
@@ -473,6 +480,11 @@ public final class Coordinator {
     /// For writes that depend on what is there.
     public PartitionLocks queues() {
         return queues;
+    }
+
+    /// The only way to the partitions of a table that [ReplicatedTable#isTransactional].
+    public Transactions transactions() {
+        return transactions;
     }
 
     public PaxosStatistics paxosStatistics() {

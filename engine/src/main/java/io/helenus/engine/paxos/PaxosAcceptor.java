@@ -48,6 +48,7 @@ public final class PaxosAcceptor {
     private final ClockGuard clock;
     private final PartitionLocks turns;
     private final PromiseLimit limit;
+    private final RegisterWatchList watchList;
     private final Queue<Desk> idle = new ConcurrentLinkedQueue<>();
 
     /// @param ranges reads the rows that are wanted with a promise
@@ -58,13 +59,19 @@ public final class PaxosAcceptor {
             ReplicaReader ranges,
             Executor queued,
             Executor readers,
-            ClockGuard clock) {
+            ClockGuard clock,
+            RegisterWatchList watchList) {
+        this.watchList = watchList;
         this.storage = storage;
         this.ranges = ranges;
         this.readers = readers;
         this.clock = clock;
         limit = new PromiseLimit(clock);
         turns = new PartitionLocks(queued);
+    }
+
+    public RegisterWatchList watchList() {
+        return watchList;
     }
 
     /// @param payload a [PaxosMessage]
@@ -74,7 +81,9 @@ public final class PaxosAcceptor {
         try {
             question = PaxosMessage.decode(payload);
             table = storage.table(PaxosStateRow.table());
-            if (table == null || storage.table(question.table()) == null) {
+            // A register outlives its table: it may hold writes to other tables.
+            if (table == null
+                    || !question.isOfRegister() && storage.table(question.table()) == null) {
                 throw new UnknownTableException(
                         table == null ? PaxosStateRow.table() : question.table());
             }
@@ -156,8 +165,15 @@ public final class PaxosAcceptor {
             PaxosState state = state(desk, mode);
             Ballot ballot = question.ballot();
             Proposal proposal = question.proposal();
-            if (ballot.isNone()) {
-                answer = new Promise(true, state);
+            if (proposal != null && RegisterChange.isValueOf(proposal)) {
+                watchList.proposed(key(), question.priority());
+            }
+            boolean isAdmitted =
+                    proposal != null
+                            || !question.isOfRegister()
+                            || watchList.admits(key(), question.priority(), ballot.isNone());
+            if (ballot.isNone() || !isAdmitted) {
+                answer = new Promise(isAdmitted, state);
                 applied();
             } else if (proposal == null) {
                 answer = new Promise(RULES.mayPromise(ballot, state), state);
@@ -168,6 +184,10 @@ public final class PaxosAcceptor {
                 answer = new Promise(RULES.mayAccept(ballot, state), ballots);
                 answer(desk.rows);
             }
+        }
+
+        private PaxosKey key() {
+            return new PaxosKey(question.table(), partition);
         }
 
         private PaxosState state(Desk desk, ReadMode mode) {

@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// | ballot     | 16   | zeros: read only                                                                |
 /// | partition  | …    | token, length and key, as row keys begin                                        |
 /// | kind       | u8   | 0 prepare, 1 prepare and read, 2 propose                                        |
+/// |            |      | plus `10` for a register request, from feature level 5                          |
+/// | priority   | i64  | only in a register request; see [RegisterRequest#peek]                          |
 /// | rows       | …    | to the end, with kind 1: a read request for the partition                       |
 /// | origin     | 16   | with kind 2: of the change                                                      |
 /// | change     | …    | to the end                                                                      |
@@ -24,10 +26,11 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | field      | type | meaning                                                                         |
 /// |------------|------|---------------------------------------------------------------------------------|
-/// | flags      | u8   | 1 granted, 2 there is an accepted change, 4 there are rows                      |
+/// | flags      | u8   | 1 granted, 2 there is an accepted change, 4 there are rows, 8 and a register    |
 /// | promised   | 16   | the latest ballot before                                                        |
 /// | committed  | 16   | the ballot of the latest change that is in the table                            |
 /// | rows       | …    | u32 length and the read response, only with flag 4                              |
+/// | register   | …    | i64 version, u8 1 if held, u32 length and the value; only with flag 8           |
 /// | accepted   | 16   | ballot of the accepted change; this and the following only if there is one      |
 /// | origin     | 16   |                                                                                 |
 /// | change     | …    | to the end                                                                      |
@@ -37,6 +40,9 @@ public final class PaxosMessage {
     private static final int GRANTED = 1;
     private static final int ACCEPTED = 2;
     private static final int ROWS = 4;
+    private static final int REGISTER = 8;
+    private static final int REGISTER_HEADER_BYTES = Long.BYTES + 1 + Integer.BYTES;
+    private static final int KIND_OF_REGISTER = 0x10;
     private static final byte KIND_PROMISE = 0;
     private static final byte KIND_ROWS = 1;
     private static final byte KIND_ACCEPT = 2;
@@ -45,11 +51,15 @@ public final class PaxosMessage {
     private final byte[] bytes;
     private final int partitionLength;
     private final int kindAt;
+    private final int kind;
+    private final int bodyAt;
 
     private PaxosMessage(byte[] bytes, int partitionLength) {
         this.bytes = bytes;
         this.partitionLength = partitionLength;
         kindAt = PARTITION_AT + partitionLength;
+        kind = bytes[kindAt] & ~KIND_OF_REGISTER;
+        bodyAt = kindAt + 1 + (isOfRegister() ? Long.BYTES : 0);
     }
 
     /// Asks for a promise, or, without a ballot, only what the replica knows.
@@ -79,6 +89,17 @@ public final class PaxosMessage {
         return out.array();
     }
 
+    /// Turns an encoded request into a register request.
+    static byte[] ofRegister(byte[] request, long priority) {
+        int kindAt = PARTITION_AT + RowKeys.partitionLength(request, PARTITION_AT);
+        return new ByteWriter(request.length + Long.BYTES)
+                .writeBytes(request, 0, kindAt)
+                .writeByte(request[kindAt] | KIND_OF_REGISTER)
+                .writeLong(priority)
+                .writeBytes(request, kindAt + 1, request.length - kindAt - 1)
+                .toArray();
+    }
+
     /// @param more bytes after the kind
     private static ByteWriter begin(
             UUID table, int keptSeconds, byte[] partition, Ballot ballot, int more) {
@@ -94,14 +115,17 @@ public final class PaxosMessage {
         int least = PARTITION_AT + RowKeys.PARTITION_KEY_OFFSET;
         int partition = bytes.length < least ? 0 : RowKeys.partitionLength(bytes, PARTITION_AT);
         int rest = bytes.length - PARTITION_AT - partition - 1;
-        if (partition == 0 || rest < 0 || !isKind(bytes[PARTITION_AT + partition], rest)) {
+        PaxosMessage message =
+                partition == 0 || rest < 0 ? null : new PaxosMessage(bytes, partition);
+        if (message == null || !message.hasBodyOfItsKind()) {
             throw new ReplicaFormatException(
                     "Malformed Paxos request of %d bytes".formatted(bytes.length));
         }
-        return new PaxosMessage(bytes, partition);
+        return message;
     }
 
-    private static boolean isKind(byte kind, int rest) {
+    private boolean hasBodyOfItsKind() {
+        int rest = bytes.length - bodyAt;
         return switch (kind) {
             case KIND_PROMISE -> rest == 0;
             case KIND_ROWS -> rest > 0;
@@ -112,6 +136,14 @@ public final class PaxosMessage {
 
     public UUID table() {
         return new UUID(ByteWriter.getLong(bytes, 0), ByteWriter.getLong(bytes, Long.BYTES));
+    }
+
+    boolean isOfRegister() {
+        return (bytes[kindAt] & KIND_OF_REGISTER) != 0;
+    }
+
+    long priority() {
+        return isOfRegister() ? ByteWriter.getLong(bytes, kindAt + 1) : RegisterRequest.NO_PRIORITY;
     }
 
     public int keptSeconds() {
@@ -129,8 +161,8 @@ public final class PaxosMessage {
 
     /// What is to be accepted; null if a promise is asked for.
     public @Nullable Proposal proposal() {
-        int at = kindAt + 1;
-        return bytes[kindAt] != KIND_ACCEPT
+        int at = bodyAt;
+        return kind != KIND_ACCEPT
                 ? null
                 : new Proposal(
                         ballot(),
@@ -140,9 +172,7 @@ public final class PaxosMessage {
 
     /// The question about rows that is to be answered with a promise; null if there is none.
     public byte @Nullable [] rows() {
-        return bytes[kindAt] != KIND_ROWS
-                ? null
-                : Arrays.copyOfRange(bytes, kindAt + 1, bytes.length);
+        return kind != KIND_ROWS ? null : Arrays.copyOfRange(bytes, bodyAt, bytes.length);
     }
 
     /// @param rows the answer to [#rows]; null if there is none
@@ -152,11 +182,17 @@ public final class PaxosMessage {
         ByteWriter out = new ByteWriter(ANSWER_BYTES + (rows == null ? 0 : rows.length()));
         int flags = promise.isGranted() ? GRANTED : 0;
         flags |= accepted == null ? 0 : ACCEPTED;
+        Register register = state.register();
+        flags |= register.version() == 0 ? 0 : REGISTER;
         out.writeByte(flags | (rows == null ? 0 : ROWS));
         state.promised().write(out);
         state.committed().write(out);
         if (rows != null) {
             out.writeInt(rows.length()).writeBytes(rows.array(), 0, rows.length());
+        }
+        if (register.version() != 0) {
+            out.writeLong(register.version()).writeByte(register.isHeld() ? 1 : 0);
+            out.writeInt(register.value().length).writeBytes(register.value());
         }
         if (accepted != null) {
             accepted.ballot().write(out);
@@ -172,19 +208,21 @@ public final class PaxosMessage {
     /// @throws ReplicaFormatException if it is none
     public static Promise decodeAnswer(byte[] bytes) {
         int at = ANSWER_BYTES;
-        if (bytes.length < at || (bytes[0] & ~(GRANTED | ACCEPTED | ROWS)) != 0) {
+        if (bytes.length < at || (bytes[0] & ~(GRANTED | ACCEPTED | ROWS | REGISTER)) != 0) {
             throw damaged(bytes);
         }
         boolean hasRows = (bytes[0] & ROWS) != 0;
         byte[] rows = null;
         if (hasRows) {
-            int length = bytes.length < at + Integer.BYTES ? -1 : ByteWriter.getInt(bytes, at);
-            at += Integer.BYTES;
-            if (length < 0 || length > bytes.length - at) {
-                throw damaged(bytes);
-            }
-            rows = Arrays.copyOfRange(bytes, at, at + length);
-            at += length;
+            rows = sized(bytes, at);
+            at += Integer.BYTES + rows.length;
+        }
+        Register register = Register.BLANK;
+        if ((bytes[0] & REGISTER) != 0) {
+            byte[] value = sized(bytes, at + Long.BYTES + 1);
+            register =
+                    new Register(ByteWriter.getLong(bytes, at), value, bytes[at + Long.BYTES] != 0);
+            at += REGISTER_HEADER_BYTES + value.length;
         }
         boolean hasAccepted = (bytes[0] & ACCEPTED) != 0;
         if (hasAccepted ? bytes.length < at + 2 * Ballot.BYTES : bytes.length != at) {
@@ -192,8 +230,18 @@ public final class PaxosMessage {
         }
         Proposal accepted = hasAccepted ? accepted(bytes, at) : null;
         PaxosState state =
-                new PaxosState(answered(bytes, 1), accepted, answered(bytes, 1 + Ballot.BYTES));
+                new PaxosState(answered(bytes, 1), accepted, answered(bytes, 1 + Ballot.BYTES), register);
         return new Promise((bytes[0] & GRANTED) != 0, state, rows);
+    }
+
+    /// The bytes that follow a u32 length.
+    private static byte[] sized(byte[] bytes, int at) {
+        int from = at + Integer.BYTES;
+        int length = bytes.length < from ? -1 : ByteWriter.getInt(bytes, at);
+        if (length < 0 || length > bytes.length - from) {
+            throw damaged(bytes);
+        }
+        return Arrays.copyOfRange(bytes, from, from + length);
     }
 
     private static Proposal accepted(byte[] bytes, int at) {

@@ -17,9 +17,7 @@ import io.helenus.engine.placement.KeyspaceReplicas;
 import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.placement.ReplicaSet;
 import io.helenus.engine.placement.ReplicatedTable;
-import io.helenus.engine.replica.protocol.WritePayload;
 import io.helenus.sstable.model.BlockNotCachedException;
-import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
 import java.util.Map;
@@ -31,10 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// Coordinates one lightweight transaction or `SERIAL` read: performs the prepare, propose and commit steps that its
 /// [Proposer] asks for, on a [PaxosDriver].
 public final class PaxosRequest {
-    /// Replicas keep ballots so long, or as long as deletions.
-    private static final int KEPT_SECONDS_MIN = 3 * 60 * 60;
-
-    private static final int KEPT_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
     private static final long BACK_OFF_NANOS_MIN = 1_000_000;
 
     /// For the votes of those that are slower than a quorum.
@@ -85,7 +79,7 @@ public final class PaxosRequest {
         keyspace = table.replicas();
         replicas = keyspace.of(RowKeys.token(partition, 0));
         required = keyspace.requireAliveForWrite(replicas, level);
-        keptSeconds = Math.clamp(table.graceSeconds(), KEPT_SECONDS_MIN, KEPT_SECONDS_MAX);
+        keptSeconds = PaxosCommit.keptSeconds(table);
         proposer = new Proposer(PaxosRules.STANDARD, parts.ballots(), required, change == null);
         endNanos = parts.nanoTime().getAsLong() + parts.calls().timeouts().conditional().toNanos();
     }
@@ -274,15 +268,7 @@ public final class PaxosRequest {
 
     private void voted(PaxosRound round) {
         round.end();
-        List<Promise> votes = round.answers();
-        Ballot latest = Ballot.NONE;
-        int accepted = 0;
-        for (Promise vote : votes) {
-            accepted += vote.isGranted() ? 1 : 0;
-            Ballot heardOf = vote.state().latest();
-            latest = heardOf.isAfter(latest) ? heardOf : latest;
-        }
-        Step next = proposer.voted(accepted, votes.size() - accepted, round.asked(), latest);
+        Step next = proposer.voted(round.answers(), round.asked());
         requireNoFailure(round); // now that the proposer knows whether the outcome is in doubt
         take(next);
     }
@@ -350,13 +336,8 @@ public final class PaxosRequest {
 
     /// @param then the next step; gets why too few replicas have it, or null
     private void write(ConsistencyLevel consistency, Consumer<@Nullable CqlException> then) {
-        Proposal proposal = proposer.proposal();
-        ByteWriter payload = WritePayload.begin(true);
-        byte[] change = proposal.change();
-        WritePayload.add(payload, table.id(), change, 0, change.length);
-        ByteWriter note =
-                new PaxosStateRow().commit(table.id(), partition, keptSeconds, proposal.ballot());
-        WritePayload.add(payload, PaxosStateRow.table(), note.array(), 0, note.length());
+        byte[] payload =
+                PaxosCommit.payload(new PaxosKey(table.id(), partition), table, proposer.proposal());
         Written written = new Written();
         steps.when(written::isOver, () -> then.accept(written.failure));
         WriteRound round;
@@ -368,7 +349,7 @@ public final class PaxosRequest {
                             replicas,
                             consistency,
                             WriteType.CAS,
-                            payload.toArray(),
+                            payload,
                             table.graceSeconds(),
                             parts.calls().timeouts().write().toNanos() + Math.min(0, nanosLeft()),
                             written);

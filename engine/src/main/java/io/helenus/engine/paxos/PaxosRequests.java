@@ -5,8 +5,6 @@ import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.sstable.model.BlockNotCachedException;
-import io.helenus.sstable.model.RowKeys;
-import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -37,12 +35,7 @@ public record PaxosRequests(
             return;
         }
         for (int i = 0; i < command.partitions(); i++) {
-            byte[] key =
-                    command.kind() == ReadCommand.Kind.ROW
-                            ? command.key().array()
-                            : command.prefix(i).array();
-            byte[] partition = Arrays.copyOf(key, RowKeys.partitionLength(key, 0));
-            new PaxosRequest(this, command.table(), partition, level, null, null).begin();
+            new PaxosRequest(this, command.table(), command.partitionOf(i), level, null, null).begin();
         }
     }
 }

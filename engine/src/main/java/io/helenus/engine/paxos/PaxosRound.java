@@ -48,6 +48,7 @@ final class PaxosRound
     private final Queue<ReplicaNode> others = new ArrayDeque<>(); // not asked
     private final List<ReplicaNode> participants = new ArrayList<>();
     private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
+    private @Nullable RuntimeException localFailure;
     private int asked;
     private int open;
     private int granted;
@@ -76,15 +77,16 @@ final class PaxosRound
 
     /// Asks those that are up. Others first: they need longer.
     ///
+    /// @param replicas null if this node is alone
     /// @param count of replicas that are asked at once
-    void begin(ReplicaSet replicas, ConsistencyLevel level, int count, long timeoutNanos) {
+    void begin(@Nullable ReplicaSet replicas, ConsistencyLevel level, int count, long timeoutNanos) {
         long now = calls.lateAnswers().nanoTime();
         endNanos = now + timeoutNanos;
-        boolean asksHere = false;
+        boolean asksHere = replicas == null;
         boolean asksAll;
         List<ReplicaNode> first = new ArrayList<>(count);
         synchronized (this) {
-            for (int i = 0; i < replicas.writes(); i++) {
+            for (int i = 0; replicas != null && i < replicas.writes(); i++) {
                 ReplicaNode node = replicas.write(i);
                 participants.add(node);
                 if (node.isSelf()) {
@@ -206,6 +208,7 @@ final class PaxosRound
         askOthers();
         boolean isNews;
         synchronized (this) {
+            localFailure = from == null ? failure : localFailure;
             for (ReplicaNode node : participants) {
                 if (failure != null
                         && (from == null ? node.isSelf() : node.endpoint().equals(from))) {
@@ -262,6 +265,11 @@ final class PaxosRound
         return failures.isEmpty() || answers.size() >= required
                 ? Map.of()
                 : new LinkedHashMap<>(failures);
+    }
+
+    /// The error of this node's acceptor, unless it was a timeout.
+    synchronized @Nullable RuntimeException localFailure() {
+        return localFailure;
     }
 
     synchronized int granted() {

@@ -7,8 +7,14 @@ import org.jspecify.annotations.Nullable;
 /// @param promised the latest ballot that it takes part in
 /// @param accepted what it has accepted last
 /// @param committed the ballot of the latest change that it has written to the table
-public record PaxosState(Ballot promised, @Nullable Proposal accepted, Ballot committed) {
+/// @param register the latest value that it has committed
+public record PaxosState(
+        Ballot promised, @Nullable Proposal accepted, Ballot committed, Register register) {
     public static final PaxosState BLANK = new PaxosState(Ballot.NONE, null, Ballot.NONE);
+
+    public PaxosState(Ballot promised, @Nullable Proposal accepted, Ballot committed) {
+        this(promised, accepted, committed, Register.BLANK);
+    }
 
     /// The latest ballot that it has heard of: no earlier one is begun here.
     public Ballot latest() {
@@ -16,15 +22,15 @@ public record PaxosState(Ballot promised, @Nullable Proposal accepted, Ballot co
     }
 
     public PaxosState promise(Ballot ballot) {
-        return new PaxosState(ballot, accepted, committed);
+        return new PaxosState(ballot, accepted, committed, register);
     }
 
     public PaxosState accept(Proposal proposal) {
-        return new PaxosState(proposal.ballot(), proposal, committed);
+        return new PaxosState(proposal.ballot(), proposal, committed, register);
     }
 
     public PaxosState commit(Ballot ballot) {
-        return new PaxosState(promised, accepted, Ballot.latest(committed, ballot));
+        return new PaxosState(promised, accepted, Ballot.latest(committed, ballot), register);
     }
 
     /// The latest ballot that is over for this replica, with a change or with none.

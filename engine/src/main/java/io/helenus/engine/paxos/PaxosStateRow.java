@@ -12,6 +12,7 @@ import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CellView;
+import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowView;
 import io.helenus.sstable.model.RowWriter;
@@ -28,13 +29,16 @@ import org.jspecify.annotations.Nullable;
 /// | `in_progress_ballot`    | the latest promise                                                          |
 /// | `proposal_ballot`       | in which `proposal` was accepted                                            |
 /// | `proposal`              | 16 bytes of the ballot of the request that wanted it first, and a mutation  |
+/// | `most_recent_commit`    | the value of the [Register]; without a TTL while it is held                 |
 /// | `most_recent_commit_at` | ballot of the latest change that is in the table                            |
 ///
-/// The row for the table `system.paxos` itself, which no LWT uses, stores the [PromiseLimit].
+/// The row for the table `system.paxos` itself, which no LWT uses, stores the [PromiseLimit]. It has a row marker if
+/// the node has ever had a transactional table.
 public final class PaxosStateRow {
     private static final TableSchema TABLE = SystemSchema.paxos();
     private static final int PROMISED = id("in_progress_ballot");
     public static final int COMMITTED = id("most_recent_commit_at");
+    private static final int REGISTER = id("most_recent_commit");
     private static final int PROPOSAL = id("proposal");
     private static final int PROPOSED = id("proposal_ballot");
     private static final int MICROS = 1_000_000;
@@ -92,13 +96,44 @@ public final class PaxosStateRow {
             byte[] partition,
             ReadMode mode,
             long nowSeconds) {
+        return readRow(paxos, context, table, partition, mode)
+                ? state(result.array(), result.offset(), result.length(), nowSeconds)
+                : PaxosState.BLANK;
+    }
+
+    private boolean readRow(
+            TableStore paxos, ReadContext context, UUID table, byte[] partition, ReadMode mode) {
         ByteWriter at = position(table);
         key.clear().writeBytes(partition).writeBytes(at.array(), 0, at.length());
         try (ReadView view = paxos.read(context)) {
-            return view.readRow(key.array(), 0, key.length(), null, mode, result)
-                    ? state(nowSeconds)
-                    : PaxosState.BLANK;
+            return view.readRow(key.array(), 0, key.length(), null, mode, result);
         }
+    }
+
+    /// The state in the row at which a cursor over `system.paxos` stands.
+    PaxosState state(RowCursor cursor, long nowSeconds) {
+        return state(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength(), nowSeconds);
+    }
+
+    /// The instance of the row at which a cursor over `system.paxos` stands.
+    static PaxosKey key(RowCursor cursor) {
+        byte[] array = cursor.keyArray();
+        int from = cursor.keyOffset();
+        int positionAt = from + RowKeys.partitionLength(array, from);
+        return new PaxosKey(
+                tableAt(array, positionAt), Arrays.copyOfRange(array, from, positionAt));
+    }
+
+    /// The table that a position in `system.paxos` names.
+    public static UUID tableAt(byte[] array, int positionAt) {
+        ByteWriter id = new ByteWriter(2 * Long.BYTES);
+        int _ = TABLE.clustering().getFirst().type().decodeKey(array, positionAt, false, id);
+        return new UUID(ByteWriter.getLong(id.array(), 0), ByteWriter.getLong(id.array(), Long.BYTES));
+    }
+
+    /// The register in an encoded row of `system.paxos`, expired or not; [Register#BLANK] if it has none.
+    public Register register(byte[] array, int offset, int length) {
+        return state(array, offset, length, 0).register();
     }
 
     /// The latest ballot that was promised without being forced, or a later one; none if there was no such.
@@ -108,8 +143,9 @@ public final class PaxosStateRow {
         return new PromiseLimit.Stored(ballot, promisedTimestamp);
     }
 
-    private PaxosState state(long nowSeconds) {
-        row.wrap(result.array(), result.offset(), result.length());
+    private PaxosState state(byte[] array, int offset, int length, long nowSeconds) {
+        row.wrap(array, offset, length);
+        Register register = Register.BLANK;
         Ballot promised = Ballot.NONE;
         Ballot committed = Ballot.NONE;
         Ballot proposed = Ballot.NONE;
@@ -130,9 +166,12 @@ public final class PaxosStateRow {
                 proposed = Ballot.read(row.array(), from);
             } else if (id == PROPOSAL) {
                 proposal = Arrays.copyOfRange(row.array(), from, from + each.valueLength());
+            } else if (id == REGISTER) {
+                byte[] bytes = Arrays.copyOfRange(row.array(), from, from + each.valueLength());
+                register = new Register(each.timestamp(), bytes, !each.expires());
             }
         }
-        return new PaxosState(promised, accepted(proposed, proposal), committed);
+        return new PaxosState(promised, accepted(proposed, proposal), committed, register);
     }
 
     private static @Nullable Proposal accepted(Ballot ballot, byte @Nullable [] proposal) {
@@ -165,10 +204,35 @@ public final class PaxosStateRow {
     }
 
     /// A mutation that notes that a change is in the table.
-    ByteWriter commit(UUID table, byte[] partition, int keptSeconds, Ballot ballot) {
+    ///
+    /// @param register null if the change is an LWT's
+    ByteWriter commit(
+            PaxosKey instance, int keptSeconds, Ballot ballot, @Nullable RegisterChange register) {
         begin(ballot);
+        if (register != null && register.isHeld()) {
+            writer.cell(REGISTER, ballot.micros(), register.value(), 0, register.value().length);
+        } else if (register != null) {
+            cell.clear().writeBytes(register.value());
+            addCell(REGISTER, ballot, keptSeconds);
+        }
         add(COMMITTED, ballot, keptSeconds);
-        return end(table, partition);
+        return end(instance.table(), instance.partition());
+    }
+
+    /// A mutation that notes, for good, that this node may have registers.
+    ByteWriter registersInUse() {
+        var _ = writer.beginLiveRow(value.clear(), 1);
+        return end(TABLE.id(), OWN_PARTITION);
+    }
+
+    boolean areRegistersInUse(TableStore paxos, ReadContext context) {
+        return readRow(paxos, context, TABLE.id(), OWN_PARTITION, ReadMode.FILL)
+                && row.wrap(result.array(), result.offset(), result.length()).hasLiveness();
+    }
+
+    ByteWriter deleteRegister(PaxosKey instance, long version, long nowSeconds) {
+        var _ = writer.beginRow(value.clear(), version).tombstone(REGISTER, version, (int) nowSeconds);
+        return end(instance.table(), instance.partition());
     }
 
     /// A mutation that notes up to which ballot promises are not forced.

@@ -67,6 +67,13 @@ public final class Proposer {
         this.isRead = isRead;
     }
 
+    /// A proposer for another write to the partition, whose ballots are later than all that this one has seen.
+    Proposer next(int quorum) {
+        Proposer next = new Proposer(rules, ballots, quorum, false);
+        next.seen = Ballot.latest(seen, ballot);
+        return next;
+    }
+
     /// None if it only looks.
     public Ballot ballot() {
         return ballot;
@@ -199,6 +206,17 @@ public final class Proposer {
     public @Nullable Proposal ending() {
         boolean hasProposed = proposal != null && proposal.ballot().equals(ballot);
         return ballot.isNone() || hasProposed ? null : Proposal.nothing(ballot, origin);
+    }
+
+    /// As [#voted(int, int, int, Ballot)], from the responses to a proposal.
+    Step voted(List<Promise> responses, int asked) {
+        Ballot latest = Ballot.NONE;
+        int accepted = 0;
+        for (Promise response : responses) {
+            accepted += response.isGranted() ? 1 : 0;
+            latest = Ballot.latest(latest, response.state().latest());
+        }
+        return voted(accepted, responses.size() - accepted, asked, latest);
     }
 
     /// Takes the votes: enough to go on, or all that there are.

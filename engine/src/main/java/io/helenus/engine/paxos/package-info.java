@@ -20,6 +20,10 @@
 /// | `PaxosRules` | the safety checks, which simulations override to inject bugs |
 /// | `Ballot`, `Ballots` | a ballot, and its generator; a ballot in the future affects only its partition |
 /// | `Promise`, `Proposal`, `PaxosMessage` | the messages, and the wire format of the verb `PAXOS` |
+/// | `PaxosCommit` | the write that commits a decided proposal |
+/// | `PaxosKey`, `Register`, `RegisterChange` | an instance, its register, and a proposal that changes the register |
+/// | `RegisterRequest`, `RegisterSession` | read or update one register; run several such requests on one thread |
+/// | `RegisterWatchList`, `LocalRegisters` | the registers that an acceptor has to check, and its copies of them |
 ///
 /// # The phases of an LWT
 ///
@@ -56,6 +60,19 @@
 /// - An acceptor fsyncs an accepted proposal, by the commit log's group commit, before it responds. Promises are not
 ///   synced one by one: `PromiseLimit` persists a bound one second ahead, and after a crash every ballot up to that bound
 ///   counts as promised.
+///
+/// # Registers
+///
+/// For [io.helenus.engine.transaction], each instance also has a *register*: an opaque value in its row of `system.paxos`.
+/// A `RegisterRequest` runs the same phases as an LWT, with these differences:
+///
+/// - Every proposal contains the whole next value, and perhaps a mutation. The commit writes both in one commit log
+///   record. There are no empty proposals, so once no proposal is unfinished, the latest register among the promises is
+///   the current one.
+/// - A request that changes nothing does not cancel a proposal that only a minority has accepted.
+/// - A commit that only changes the register may be sent without an fsync or a wait, as the accepted proposal is durable.
+/// - A node that is alone runs the phases against its own acceptor, and a register outlives its table.
+/// - An acceptor refuses the prepare of a request while an older one waits for the register.
 ///
 /// # Contention and threads
 ///

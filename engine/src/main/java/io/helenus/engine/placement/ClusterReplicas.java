@@ -35,6 +35,7 @@ public final class ClusterReplicas {
     private Ring ring = Ring.EMPTY;
     private List<RingChange> changes = List.of();
     private Map<String, Replication> replications = Map.of();
+    private long version;
 
     /// @param self host id of this node
     public ClusterReplicas(UUID self, Location location, KeyspaceReplicas.Gate gate) {
@@ -62,6 +63,17 @@ public final class ClusterReplicas {
         return known;
     }
 
+    /// Replicas of a keyspace; null if the cluster does not have it.
+    public synchronized @Nullable KeyspaceReplicas find(String keyspace) {
+        Replication replication = replications.get(keyspace);
+        return replication == null ? null : of(keyspace, replication.reads());
+    }
+
+    /// Increases whenever the ring or the replication of keyspaces changes.
+    public synchronized long version() {
+        return version;
+    }
+
     /// The cluster is another one now, or its keyspaces are.
     ///
     /// @param present nodes that own ranges
@@ -75,6 +87,7 @@ public final class ClusterReplicas {
         } else if (byKeyspace.equals(replications)) {
             return;
         }
+        version++;
         replications = Map.copyOf(byKeyspace);
         keyspaces.keySet().retainAll(replications.keySet());
         layouts.keySet().retainAll(replications.values());

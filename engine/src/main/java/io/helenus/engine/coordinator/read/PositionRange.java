@@ -1,7 +1,9 @@
 package io.helenus.engine.coordinator.read;
 
 import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Half-open range of positions within a partition.
@@ -25,6 +27,21 @@ public final class PositionRange {
         byte[] end = position.clone();
         end[end.length - 1]++;
         return new PositionRange(position, end);
+    }
+
+    /// The same positions as ascending ranges that do not overlap.
+    public static List<PositionRange> union(List<PositionRange> ranges) {
+        List<PositionRange> sorted = new ArrayList<>(ranges);
+        sorted.sort((a, b) -> Arrays.compareUnsigned(a.start, b.start));
+        List<PositionRange> union = new ArrayList<>(sorted.size());
+        for (PositionRange range : sorted) {
+            if (union.isEmpty() || Arrays.compareUnsigned(union.getLast().end, range.start) <= 0) {
+                union.add(range);
+            } else if (Arrays.compareUnsigned(union.getLast().end, range.end) < 0) {
+                union.add(new PositionRange(union.removeLast().start, range.end));
+            }
+        }
+        return union;
     }
 
     /// Not to be changed.

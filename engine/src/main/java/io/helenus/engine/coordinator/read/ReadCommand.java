@@ -104,6 +104,10 @@ public final class ReadCommand {
         return nearest != null || !searches.isEmpty();
     }
 
+    public boolean seeksNearest() {
+        return nearest != null;
+    }
+
     @Nullable IndexSearch nearest() {
         return nearest;
     }
@@ -112,7 +116,7 @@ public final class ReadCommand {
         return searches;
     }
 
-    int rowsMax() {
+    public int rowsMax() {
         return rowsMax;
     }
 
@@ -235,6 +239,12 @@ public final class ReadCommand {
             prefixOf = partition;
         }
         return key;
+    }
+
+    /// A copy of the token, length and key of a partition, also for a command of one row.
+    public byte[] partitionOf(int partition) {
+        byte[] array = (kind == Kind.ROW ? key : prefix(partition)).array();
+        return Arrays.copyOf(array, RowKeys.partitionLength(array, 0));
     }
 
     /// The positions that are read of a partition, in order.

@@ -12,11 +12,12 @@ import io.helenus.engine.metrics.registry.MetricSnapshot;
 import io.helenus.engine.metrics.registry.MetricSource;
 import io.helenus.engine.paxos.PaxosStatistics;
 import io.helenus.engine.repair.service.RepairProgress;
+import io.helenus.engine.transaction.TransactionStatistics;
 import io.helenus.engine.transfer.TransferProgress;
 import io.helenus.engine.transfer.Transfers;
 import java.util.List;
 
-/// Metrics of gossip, internode messaging, hinted handoff, streaming, repair jobs and Paxos.
+/// Metrics of gossip, internode messaging, hinted handoff, streaming, repair jobs, Paxos and transactions.
 record ClusterSource(NodeSources.Components components) implements MetricSource {
     private static final String SENT = "sent";
     private static final String RECEIVED = "received";
@@ -40,6 +41,7 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
         }
         repair(out);
         paxos(out, components.paxos());
+        transactions(out, components.transactions());
     }
 
     private void gossip(MetricSnapshot out, ClusterView view) {
@@ -157,6 +159,17 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
                         "event");
         for (PaxosStatistics.Event event : PaxosStatistics.Event.values()) {
             events.add(paxos.count(event), Labels.of(event));
+        }
+    }
+
+    private static void transactions(MetricSnapshot out, TransactionStatistics transactions) {
+        MetricFamily events =
+                out.counter(
+                        "helenus_transaction_events_total",
+                        "Steps and outcomes of the transactions that this node has coordinated or recovered.",
+                        "event");
+        for (TransactionStatistics.Event event : TransactionStatistics.Event.values()) {
+            events.add(transactions.count(event), Labels.of(event));
         }
     }
 }

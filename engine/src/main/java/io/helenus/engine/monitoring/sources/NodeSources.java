@@ -12,6 +12,7 @@ import io.helenus.engine.paxos.PaxosStatistics;
 import io.helenus.engine.repair.service.RepairService;
 import io.helenus.engine.schema.system.NodeViews;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.transaction.TransactionStatistics;
 import io.helenus.engine.transfer.Transfers;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +40,7 @@ public final class NodeSources implements MetricSource {
             @Nullable Transfers transfers,
             RepairService repair,
             PaxosStatistics paxos,
+            TransactionStatistics transactions,
             LongSupplier wallMicros) {}
 
     private final Components components;

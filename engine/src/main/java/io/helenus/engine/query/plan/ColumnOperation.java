@@ -10,6 +10,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.SetType;
+import io.helenus.engine.types.TimeUuid;
 import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -147,7 +148,11 @@ abstract sealed class ColumnOperation {
                     elements.wrap(type, array, offset, length);
                     TimeUuids uuids = workspace.evaluation.timeUuids();
                     while (elements.next()) {
-                        listPath(workspace, uuids.nextMostSignificant(), uuids.leastSignificant());
+                        if (times.ordersLists) {
+                            orderedPath(workspace, times.timestamp * TimeUuid.STEPS, uuids.nextSteps(1));
+                        } else {
+                            listPath(workspace, uuids.nextMostSignificant(), uuids.leastSignificant());
+                        }
                         element(workspace, times, array, elements.offset(), elements.length(), out);
                     }
                 }
@@ -190,6 +195,13 @@ abstract sealed class ColumnOperation {
             workspace.path.clear().writeLong(high).writeLong(low);
             byte[] uuid = workspace.path.toArray();
             path(workspace, column.type().pathType(), uuid, 0, uuid.length);
+        }
+
+        /// A list path that sorts by `steps`, then by the low 56 bits of `sequence`. Time UUIDs compare their second half
+        /// as signed bytes, so each byte has its sign bit flipped; the first one is then the UUID variant.
+        final void orderedPath(Workspace workspace, long steps, long sequence) {
+            long low = (sequence & -1L >>> Byte.SIZE) ^ 0x8080808080808080L;
+            listPath(workspace, TimeUuids.mostSignificant(steps), low);
         }
 
         final void fieldPath(Workspace workspace, int field) {
@@ -332,8 +344,13 @@ abstract sealed class ColumnOperation {
             elements.wrap(column.type(), slice.array(), slice.offset(), slice.length());
             for (int i = 0; elements.next(); i++) {
                 // The whole block lies before all that was prepended earlier, in its own order.
-                long steps = 2 * REFERENCE_STEPS - last + i;
-                listPath(workspace, TimeUuids.mostSignificant(steps), uuids.leastSignificant());
+                if (times.ordersLists) {
+                    long steps = 2 * REFERENCE_STEPS - times.timestamp * TimeUuid.STEPS;
+                    orderedPath(workspace, steps, i - last);
+                } else {
+                    long steps = 2 * REFERENCE_STEPS - last + i;
+                    listPath(workspace, TimeUuids.mostSignificant(steps), uuids.leastSignificant());
+                }
                 element(
                         workspace,
                         times,

@@ -9,7 +9,12 @@ public final class WriteTimes {
     int expiry;
     int deletionTime;
 
-    WriteTimes set(long timestamp, int ttl, long nowSeconds) {
+    /// Whether the timestamp gives the order of list elements. On a transactional table it follows the order of the
+    /// writes, whereas the clocks of their coordinators may not.
+    boolean ordersLists;
+
+    WriteTimes set(long timestamp, int ttl, long nowSeconds, boolean ordersLists) {
+        this.ordersLists = ordersLists;
         this.timestamp = timestamp;
         this.ttl = ttl;
         deletionTime = (int) nowSeconds;

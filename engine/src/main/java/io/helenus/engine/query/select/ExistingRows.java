@@ -1,6 +1,7 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.coordinator.read.WatchedCursor;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.query.value.Evaluation;

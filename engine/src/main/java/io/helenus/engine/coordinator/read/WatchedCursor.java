@@ -1,4 +1,4 @@
-package io.helenus.engine.query.select;
+package io.helenus.engine.coordinator.read;
 
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.CellView;
@@ -8,7 +8,7 @@ import io.helenus.sstable.model.RowView;
 
 /// Shows what another cursor shows, and notes the latest timestamp of all that it has passed: rows, cells and
 /// deletions. Closes its source.
-final class WatchedCursor implements RowCursor {
+public final class WatchedCursor implements RowCursor {
     private final RowView row = new RowView();
     private final ElementView element = new ElementView();
     private final RowCursor source;
@@ -17,18 +17,18 @@ final class WatchedCursor implements RowCursor {
 
     /// @param latest that is known
     /// @param stepsMax after which it throws [BlockNotCachedException]: there is too much for an event loop
-    WatchedCursor(RowCursor source, long latest, int stepsMax) {
+    public WatchedCursor(RowCursor source, long latest, int stepsMax) {
         this.source = source;
         this.latest = latest;
         stepsLeft = stepsMax;
     }
 
-    int stepsLeft() {
+    public int stepsLeft() {
         return stepsLeft;
     }
 
     /// [#NO_DELETION] if there was nothing.
-    long latest() {
+    public long latest() {
         return latest;
     }
 
@@ -41,7 +41,7 @@ final class WatchedCursor implements RowCursor {
         note(source.beforeTimestamp());
         note(source.afterTimestamp());
         switch (kind) {
-            case ROW -> noteRow();
+            case ROW -> note(latestIn(row.wrap(source.valueArray(), source.valueOffset(), source.valueLength())));
             case ELEMENT, COLUMN_DELETION -> {
                 element.wrap(source.valueArray(), source.valueOffset(), source.valueLength());
                 note(element.isColumnDeletion() ? element.timestamp() : element.cell().timestamp());
@@ -53,16 +53,17 @@ final class WatchedCursor implements RowCursor {
         return kind;
     }
 
-    private void noteRow() {
-        row.wrap(source.valueArray(), source.valueOffset(), source.valueLength());
+    /// The latest timestamp in a row that has just been wrapped.
+    public static long latestIn(RowView row) {
+        long latest = row.deletionTimestamp();
         if (row.hasLiveness()) {
-            note(row.timestamp());
+            latest = Math.max(latest, row.timestamp());
         }
-        note(row.deletionTimestamp());
         CellView cell = row.cell();
         while (row.nextCell()) {
-            note(cell.timestamp());
+            latest = Math.max(latest, cell.timestamp());
         }
+        return latest;
     }
 
     private void note(long timestamp) {

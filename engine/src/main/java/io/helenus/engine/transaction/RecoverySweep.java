@@ -1,0 +1,243 @@
+package io.helenus.engine.transaction;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.paxos.LocalRegisters;
+import io.helenus.engine.paxos.PaxosKey;
+import io.helenus.engine.paxos.PaxosStateRow;
+import io.helenus.engine.paxos.Register;
+import io.helenus.engine.paxos.RegisterChange;
+import io.helenus.engine.paxos.RegisterWatchList;
+import io.helenus.engine.paxos.RegisterWatchList.Idle;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replica.WriteOrigin;
+import io.helenus.engine.replica.protocol.WritePayload;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the locks, commit records and proposals that coordinators have left on this replica, and ends their
+/// transactions even if no client touches those partitions again. Any thread; only its executor blocks.
+final class RecoverySweep {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoverySweep.class);
+    private static final long IDLE_NANOS = 1_000_000_000;
+    private static final int WORKERS_MAX = 32;
+
+    /// Less than the shortest TTL of Paxos state.
+    private static final long SCAN_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /// A register that is not settled on this replica.
+    ///
+    /// @param holders in the committed and the accepted value
+    private record Suspect(Idle register, LocalRegisters.Copy copy, List<Holder> holders) {}
+
+    private final TransactionServices services;
+    private final RegisterWatchList watchList;
+    private final AtomicBoolean isSweeping = new AtomicBoolean();
+    private final AtomicBoolean isScanning = new AtomicBoolean();
+    private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
+    private final Set<PaxosKey> inProgress = ConcurrentHashMap.newKeySet(); // never iterated
+    private final AtomicInteger workers = new AtomicInteger();
+    private volatile long scannedPlacement = -1;
+    private volatile long scannedNanos;
+    private volatile boolean isUseNoted;
+
+    RecoverySweep(TransactionServices services) {
+        this.services = services;
+        watchList = services.paxos().server().watchList();
+    }
+
+    void start() {
+        TableStore paxos = services.storage().table(PaxosStateRow.table());
+        if (paxos == null) {
+            return;
+        }
+        long placement = services.environment().replicas().version();
+        if (placement != scannedPlacement || services.nanoTime() - scannedNanos > SCAN_NANOS) {
+            runAlone(isScanning, () -> scan(paxos, placement));
+        }
+        if (watchList.size() > 0) {
+            runAlone(isSweeping, () -> sweep(paxos));
+        }
+    }
+
+    private void runAlone(AtomicBoolean isRunning, Runnable task) {
+        if (!isRunning.compareAndSet(false, true)) {
+            return;
+        }
+        services.environment().queued().execute(() -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                warn("the search for them", e);
+            } finally {
+                isRunning.set(false);
+            }
+        });
+    }
+
+    /// The watch list lacks the registers from before a restart, those that were streamed to this node, and those of which
+    /// it got only the commit. A node that has never had a transactional table skips the scan.
+    private void scan(TableStore paxos, long placement) {
+        try (LocalRegisters registers = open(paxos)) {
+            if (registers.areInUse()
+                    || services.storage().tables().stream().anyMatch(this::isTransactional)) {
+                noteUse();
+                registers.watchUnsettled(watchList);
+            }
+        }
+        scannedPlacement = placement;
+        scannedNanos = services.nanoTime();
+    }
+
+    private void noteUse() {
+        if (!isUseNoted) {
+            isUseNoted = true;
+            writeLocally(LocalRegisters.inUse());
+        }
+    }
+
+    private boolean isTransactional(TableStore store) {
+        ReplicatedTable table = services.environment().tables().apply(store.name().id());
+        return table != null && table.isTransactional();
+    }
+
+    private LocalRegisters open(TableStore paxos) {
+        return new LocalRegisters(
+                paxos, services.storage().newReadContext(), services.calls().nowSeconds());
+    }
+
+    private void sweep(TableStore paxos) {
+        noteUse();
+        try (LocalRegisters registers = open(paxos)) {
+            for (Idle register : watchList.idle(IDLE_NANOS)) {
+                LocalRegisters.Copy copy = registers.read(register.key());
+                if (copy.isSettled()) {
+                    watchList.settled(register);
+                    continue;
+                }
+                Suspect suspect = new Suspect(register, copy, holders(copy));
+                if (isOverdue(suspect) && inProgress.add(register.key())) {
+                    suspects.add(suspect);
+                }
+            }
+        }
+        for (int i = Math.min(suspects.size(), WORKERS_MAX - workers.get()); i > 0; i--) {
+            workers.incrementAndGet();
+            services.environment().queued().execute(this::work);
+        }
+    }
+
+    private static List<Holder> holders(LocalRegisters.Copy copy) {
+        List<Holder> holders = new ArrayList<>(2);
+        addHolder(PartitionState.of(copy.committed()), holders);
+        RegisterChange uncommitted = copy.uncommitted();
+        if (uncommitted != null) {
+            addHolder(PartitionStateCodec.decode(uncommitted.value()), holders);
+        }
+        return holders;
+    }
+
+    private static void addHolder(PartitionState state, List<Holder> holders) {
+        if (state.holder() != null) {
+            holders.add(state.holder());
+        }
+    }
+
+    private boolean isOverdue(Suspect suspect) {
+        long idleMillis =
+                TimeUnit.NANOSECONDS.toMillis(services.nanoTime() - suspect.register().sinceNanos());
+        return suspect.holders().stream()
+                .map(Holder::lease)
+                .allMatch(lease -> idleMillis >= lease.millis() && lease.epoch() <= services.calls().epoch());
+    }
+
+    private void work() {
+        try {
+            for (Suspect suspect = suspects.poll(); suspect != null; suspect = suspects.poll()) {
+                try {
+                    recover(suspect);
+                    watchList.settled(suspect.register());
+                } catch (RuntimeException e) {
+                    warn(suspect.register().key().toString(), e);
+                } finally {
+                    inProgress.remove(suspect.register().key());
+                }
+            }
+        } finally {
+            workers.decrementAndGet();
+        }
+    }
+
+    /// The local copy may be stale, so a quorum says who holds the partition. A holder that this replica has not seen is
+    /// left to those that have.
+    private void recover(Suspect suspect) {
+        PaxosKey key = suspect.register().key();
+        String keyspace = keyspaceOf(suspect);
+        if (keyspace == null) {
+            return;
+        }
+        PartitionAddress address = new PartitionAddress(keyspace, key);
+        Completion completion = new Completion(services, services.newSession());
+        PartitionState state = completion.read(address);
+        Holder holder = state == null ? null : state.holder();
+        if (holder != null && suspect.holders().stream().anyMatch(seen -> seen.attempt().equals(holder.attempt()))) {
+            completion.recover(address, holder);
+        }
+        // It has no TTL, so on a replica that has missed the release it would outlive the release.
+        Register stale = suspect.copy().committed();
+        if (stale.isHeld()) {
+            writeLocally(LocalRegisters.deletion(key, stale, services.calls().nowSeconds()));
+        }
+    }
+
+    /// Null if the table has been dropped, and no other table depends on this register.
+    private @Nullable String keyspaceOf(Suspect suspect) {
+        ReplicatedTable table = services.environment().tables().apply(suspect.register().key().table());
+        if (table != null) {
+            return table.keyspace();
+        }
+        return suspect.holders().isEmpty() ? null : suspect.holders().getFirst().lease().keyspace();
+    }
+
+    private void writeLocally(ByteWriter mutation) {
+        ByteWriter payload = WritePayload.begin(false);
+        WritePayload.add(payload, PaxosStateRow.table(), mutation.array(), 0, mutation.length());
+        services.calls()
+                .writeHere(
+                        payload.toArray(),
+                        WriteOrigin.CLIENT,
+                        new WriteCallback() {
+                            @Override
+                            public void applied() {
+                                // nobody waits for it
+                            }
+
+                            @Override
+                            public void failed(Throwable failure) {
+                                warn("a write to system.paxos", failure);
+                            }
+                        });
+    }
+
+    private void warn(String subject, Throwable failure) {
+        if (services.calls().mayLog("transaction recovery")) {
+            LOG.warn(
+                    "Recovery of unfinished transactions failed for {}: {}; it will be retried",
+                    subject,
+                    failure.getMessage(),
+                    failure instanceof CqlException ? null : failure);
+        }
+    }
+}
