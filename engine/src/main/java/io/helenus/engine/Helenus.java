@@ -26,6 +26,7 @@ import io.helenus.engine.repair.service.RepairSettings;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.topology.MembershipOptions;
+import io.helenus.engine.transaction.Transactions;
 import io.helenus.engine.udf.FunctionLimits;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.detector.DetectorSettings;
@@ -304,6 +305,11 @@ public final class Helenus implements AutoCloseable {
     /// The node's compactions, for tools and tests in this process.
     public Compactions compactions() {
         return node.compactions();
+    }
+
+    /// The transactions that the node coordinates, for tools and tests in this process.
+    public Transactions transactions() {
+        return node.transactions();
     }
 
     /// The node's storage, for tools and tests in this process.

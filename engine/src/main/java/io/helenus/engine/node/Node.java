@@ -66,6 +66,7 @@ import io.helenus.engine.schemaservice.SchemaService;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.tracing.TraceSampling;
+import io.helenus.engine.transaction.Transactions;
 import io.helenus.engine.transfer.Transfers;
 import io.helenus.engine.transport.NativeServer;
 import io.helenus.engine.transport.ServerEvent;
@@ -120,6 +121,7 @@ public final class Node implements AutoCloseable {
     private final PeerFacts peerFacts = new PeerFacts();
     private @Nullable QueryProcessor processor;
     private @Nullable StorageEngine storage;
+    private @Nullable Transactions transactions;
     private @Nullable NodeCompaction compaction;
     private volatile @Nullable ClientService clients;
     private @Nullable NodeAccess access;
@@ -251,6 +253,7 @@ public final class Node implements AutoCloseable {
         ViewCheckService checks = newViewChecks(coordinator, tables, definitions);
         QueryProcessor queries = newProcessor(opened, tables, coordinator, cluster, metrics);
         processor = queries;
+        transactions = coordinator.transactions();
         opened.prepared().restore(queries);
         opened.timestamps().continueIn(queries);
         parts.add("timestamps", () -> opened.timestamps().save(queries));
@@ -346,6 +349,7 @@ public final class Node implements AutoCloseable {
                         peers.transfers(),
                         Objects.requireNonNull(repairs),
                         coordinator.paxosStatistics(),
+                        coordinator.transactions().statistics(),
                         wallMicros),
                 new Readiness(
                         control,
@@ -871,6 +875,10 @@ public final class Node implements AutoCloseable {
             throw new IllegalStateException("The node is not started");
         }
         return processor;
+    }
+
+    public Transactions transactions() {
+        return Objects.requireNonNull(transactions);
     }
 
     /// The node's compactions.

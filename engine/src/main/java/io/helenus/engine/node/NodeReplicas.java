@@ -48,7 +48,9 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     }
 
     private void changed(ClusterState now) {
-        if (now.nodes().size() > 1 || !now.roles().serviceLevels().isEmpty()) {
+        if (now.nodes().size() > 1
+                || !now.roles().serviceLevels().isEmpty()
+                || now.schema().hasTransactionalTables()) {
             threads.useVirtualThreads();
         }
         agreed.changed(now);

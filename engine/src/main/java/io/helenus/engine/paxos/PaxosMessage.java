@@ -230,7 +230,8 @@ public final class PaxosMessage {
         }
         Proposal accepted = hasAccepted ? accepted(bytes, at) : null;
         PaxosState state =
-                new PaxosState(answered(bytes, 1), accepted, answered(bytes, 1 + Ballot.BYTES), register);
+                new PaxosState(
+                        answered(bytes, 1), accepted, answered(bytes, 1 + Ballot.BYTES), register);
         return new Promise((bytes[0] & GRANTED) != 0, state, rows);
     }
 

@@ -337,7 +337,8 @@ public final class PaxosRequest {
     /// @param then the next step; gets why too few replicas have it, or null
     private void write(ConsistencyLevel consistency, Consumer<@Nullable CqlException> then) {
         byte[] payload =
-                PaxosCommit.payload(new PaxosKey(table.id(), partition), table, proposer.proposal());
+                PaxosCommit.payload(
+                        new PaxosKey(table.id(), partition), table, proposer.proposal());
         Written written = new Written();
         steps.when(written::isOver, () -> then.accept(written.failure));
         WriteRound round;

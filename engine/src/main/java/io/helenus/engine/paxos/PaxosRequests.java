@@ -35,7 +35,8 @@ public record PaxosRequests(
             return;
         }
         for (int i = 0; i < command.partitions(); i++) {
-            new PaxosRequest(this, command.table(), command.partitionOf(i), level, null, null).begin();
+            new PaxosRequest(this, command.table(), command.partitionOf(i), level, null, null)
+                    .begin();
         }
     }
 }

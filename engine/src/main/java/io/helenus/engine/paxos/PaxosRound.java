@@ -79,7 +79,8 @@ final class PaxosRound
     ///
     /// @param replicas null if this node is alone
     /// @param count of replicas that are asked at once
-    void begin(@Nullable ReplicaSet replicas, ConsistencyLevel level, int count, long timeoutNanos) {
+    void begin(
+            @Nullable ReplicaSet replicas, ConsistencyLevel level, int count, long timeoutNanos) {
         long now = calls.lateAnswers().nanoTime();
         endNanos = now + timeoutNanos;
         boolean asksHere = replicas == null;

@@ -128,7 +128,8 @@ public final class PaxosStateRow {
     public static UUID tableAt(byte[] array, int positionAt) {
         ByteWriter id = new ByteWriter(2 * Long.BYTES);
         int _ = TABLE.clustering().getFirst().type().decodeKey(array, positionAt, false, id);
-        return new UUID(ByteWriter.getLong(id.array(), 0), ByteWriter.getLong(id.array(), Long.BYTES));
+        return new UUID(
+                ByteWriter.getLong(id.array(), 0), ByteWriter.getLong(id.array(), Long.BYTES));
     }
 
     /// The register in an encoded row of `system.paxos`, expired or not; [Register#BLANK] if it has none.
@@ -231,7 +232,9 @@ public final class PaxosStateRow {
     }
 
     ByteWriter deleteRegister(PaxosKey instance, long version, long nowSeconds) {
-        var _ = writer.beginRow(value.clear(), version).tombstone(REGISTER, version, (int) nowSeconds);
+        var _ =
+                writer.beginRow(value.clear(), version)
+                        .tombstone(REGISTER, version, (int) nowSeconds);
         return end(instance.table(), instance.partition());
     }
 

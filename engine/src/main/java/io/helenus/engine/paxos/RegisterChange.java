@@ -49,7 +49,7 @@ public record RegisterChange(byte[] value, boolean isHeld, boolean isSynced, byt
         return new RegisterChange(
                 Arrays.copyOfRange(bytes, VALUE_AT, end),
                 (bytes[1] & HELD) != 0,
-(bytes[1] & SYNCED) != 0,
+                (bytes[1] & SYNCED) != 0,
                 Arrays.copyOfRange(bytes, end, bytes.length));
     }
 }

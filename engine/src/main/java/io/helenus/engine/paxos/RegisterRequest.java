@@ -150,7 +150,10 @@ public final class RegisterRequest {
 
     /// Each operation chooses its replicas anew and takes no longer than an LWT, which a topology change waits for.
     private void begin(
-            long ownPriority, @Nullable ReadCommand read, @Nullable Update function, boolean peeks) {
+            long ownPriority,
+            @Nullable ReadCommand read,
+            @Nullable Update function,
+            boolean peeks) {
         priority = ownPriority;
         wanted = read;
         update = function;

@@ -7,6 +7,7 @@ import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.ReadRepair;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.storage.TableStore;
 import java.util.UUID;
 
@@ -72,6 +73,11 @@ public final class ReplicatedTable {
     /// Whether a replica may hold a tombstone beyond `gc_grace_seconds` because another one lacks it.
     public boolean purgesAfterRepair() {
         return options.purgesAfterRepair();
+    }
+
+    /// Whether its writes and its reads by partition key are transactions.
+    public boolean isTransactional() {
+        return options.transactionalMode() != TransactionalMode.OFF;
     }
 
     public PartitionRateLimit rateLimit() {

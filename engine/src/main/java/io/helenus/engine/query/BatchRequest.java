@@ -32,6 +32,15 @@ record BatchRequest(
         return false;
     }
 
+    boolean isTransactional() {
+        for (Part part : parts) {
+            if (part.write().table().isTransactional()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Whether several nodes have to decide on it.
     boolean isSpreadDecision() {
         return isConditional() && !parts.getFirst().write().table().replicas().areHereOnly();

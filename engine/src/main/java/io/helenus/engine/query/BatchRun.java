@@ -1,6 +1,7 @@
 package io.helenus.engine.query;
 
 import io.helenus.engine.capture.ChangeCapture;
+import io.helenus.engine.clock.WriteClock;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.read.ReadCommand;
@@ -20,8 +21,10 @@ import io.helenus.engine.query.select.Applied;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.ratelimit.PartitionAdmission;
 import io.helenus.engine.replica.PartitionLocks.Turn;
+import io.helenus.engine.transaction.Snapshot;
 import io.helenus.engine.view.update.ViewWriteLimit;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +52,7 @@ final class BatchRun {
     private final long now;
     private long timestamp;
     private byte @Nullable [] decided; // the partition, if there are conditions
+    private @Nullable Snapshot snapshot; // if it is a transaction
 
     BatchRun(Shared shared, Worker worker, BatchRequest batch) {
         this.shared = shared;
@@ -119,7 +123,7 @@ final class BatchRun {
             if (part.bound().statement() instanceof Statement.Batch whole) {
                 useTimestamp(values, whole);
             }
-            add(part.write(), values);
+            add(part.write(), values, null);
         }
     }
 
@@ -140,11 +144,11 @@ final class BatchRun {
         ModificationPlan.checkTimestamp(timestamp);
     }
 
-    private void add(Statement.Write write, BoundValues values) {
-        ConsistencyLevel level = isConditional ? request.serialConsistency : request.consistency;
+    /// @param partitions of the statement; null to evaluate its keys
+    private void add(Statement.Write write, BoundValues values, @Nullable List<byte[]> partitions) {
         worker.workspace.stored =
                 write.plan().readsFirst()
-                        ? new StoredValueReader(worker, write.table(), level, now)
+                        ? new StoredValueReader(this::read, write.table(), now)
                         : null;
         if (batch.kind() == null) {
             Writing.requireReplicas(write, request);
@@ -157,6 +161,12 @@ final class BatchRun {
             write.plan()
                     .executeDecided(
                             worker.workspace, decided, timestamp, now, worker.times, target);
+        } else if (partitions != null) {
+            for (byte[] partition : partitions) {
+                write.plan()
+                        .executeIn(
+                                worker.workspace, partition, timestamp, now, worker.times, target);
+            }
         } else {
             write.plan().execute(worker.workspace, timestamp, now, worker.times, target);
         }
@@ -237,14 +247,32 @@ final class BatchRun {
         return finish();
     }
 
+    /// The writes of a transaction. Good until the next run.
+    ///
+    /// @param partitions of each statement
+    MutationBatch change(Snapshot before, List<List<byte[]>> partitions) {
+        snapshot = before;
+        timestamp = before.timestamp(isConditional ? timestamp : clock.next());
+        for (int i = 0; i < partitions.size(); i++) {
+            Part part = batch.parts().get(i);
+            add(part.write(), worker.inOrder(part.bound(), part.given()), partitions.get(i));
+        }
+        WriteType _ = checked();
+        return finish();
+    }
+
     private MutationBatch finish() {
         MutationBatch mutations = worker.collector.finish();
         ViewWriteLimit.check(mutations);
-        ChangeCapture.mark(mutations, this::readImages, now, null);
+        ChangeCapture.mark(mutations, this::read, now, null);
         return mutations;
     }
 
-    private RowAccess readImages(ReadCommand command) {
+    /// Reads what the writes depend on. At ANY, one replica is asked.
+    private RowAccess read(ReadCommand command) {
+        if (snapshot != null) {
+            return snapshot.open(command);
+        }
         ConsistencyLevel level = isConditional ? request.serialConsistency : request.consistency;
         return worker.reads.open(
                 command, level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level, true);

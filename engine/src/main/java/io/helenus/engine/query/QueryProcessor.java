@@ -5,6 +5,7 @@ import io.helenus.cql.PasswordRedaction;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.auth.Authorizer;
+import io.helenus.engine.clock.WriteClock;
 import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.read.AsyncRead;
@@ -45,6 +46,8 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.DescribeAnswer;
 import io.helenus.engine.tracing.Trace;
+import io.helenus.engine.transaction.PartitionRead;
+import io.helenus.engine.transaction.Snapshot;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -57,6 +60,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
@@ -403,6 +407,7 @@ public final class QueryProcessor implements RequestHandler {
             case Statement.Write write -> {
                 if (write.plan().isOnePartition()
                         && !write.readsFirst()
+                        && !write.table().isTransactional()
                         && write.plan().condition() == null) {
                     yield writing.write(worker, bound, write, request, values, body, later);
                 }
@@ -608,6 +613,12 @@ public final class QueryProcessor implements RequestHandler {
             admission.admitRead(command, begun);
             request.isPartitionAdmitted = true;
         }
+        if (PartitionRead.isNeededFor(command)) {
+            request.begunMicros = begun;
+            return ioAllowed
+                    ? readInTransaction(worker, bound, read, request, command, body)
+                    : Outcome.NEEDS_IO;
+        }
         boolean isShared = SharedReads.join(read.sharingKey(), request, values, begun);
         if (isShared || !ioAllowed && !plan.mayRunOnLoop()) {
             request.begunMicros = begun;
@@ -657,6 +668,33 @@ public final class QueryProcessor implements RequestHandler {
         body.setLength(start);
         request.begunMicros = begun;
         return Outcome.NEEDS_IO;
+    }
+
+    private Outcome readInTransaction(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Read read,
+            Request request,
+            ReadCommand command,
+            ByteWriter body) {
+        int start = body.length();
+        ReadCommand fixed = command.copy();
+        Consumer<Snapshot> reader =
+                snapshot -> {
+                    body.setLength(start);
+                    worker.select.discardGroup();
+                    var _ = worker.select.begin(read.plan(), request, read.table(), true);
+                    try (RowAccess rows = snapshot.open(fixed)) {
+                        var _ = worker.select.execute(rows, body);
+                    }
+                };
+        try {
+            var _ = coordinator.transactions().execute(new PartitionRead(fixed, reader));
+        } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
+            throw coordinator.readFailed(e, request.consistency);
+        }
+        meter.read(worker, bound, read, request, 0, request.begunMicros);
+        return Outcome.DONE;
     }
 
     private static void trace(Statement.Read read, Worker worker, int sstables) {

@@ -1,6 +1,5 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
@@ -22,19 +21,6 @@ public final class StoredValueReader implements StoredValues {
     private final ReplicatedTable table;
     private final ReadCommand command = new ReadCommand();
     private final long nowSeconds;
-
-    /// @param level of the write; at ANY one replica is asked
-    StoredValueReader(
-            Worker worker, ReplicatedTable table, ConsistencyLevel level, long nowSeconds) {
-        this(
-                command ->
-                        worker.reads.open(
-                                command,
-                                level == ConsistencyLevel.ANY ? ConsistencyLevel.ONE : level,
-                                true),
-                table,
-                nowSeconds);
-    }
 
     public StoredValueReader(
             Function<ReadCommand, RowAccess> reads, ReplicatedTable table, long nowSeconds) {

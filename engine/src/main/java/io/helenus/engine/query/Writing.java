@@ -1,6 +1,7 @@
 package io.helenus.engine.query;
 
 import io.helenus.engine.capture.ChangeCapture;
+import io.helenus.engine.clock.WriteClock;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.WriteCompletion;
@@ -205,6 +206,9 @@ final class Writing {
                 request.guardrails.writeAt(request.serialConsistency);
             }
         }
+        if (batch.isTransactional()) {
+            return ioAllowed ? runTransaction(worker, batch, body) : Outcome.NEEDS_IO;
+        }
         boolean isDependent = false;
         for (Part part : parts) {
             isDependent |= part.isDependent();
@@ -234,6 +238,18 @@ final class Writing {
         BatchRequest detached = batch.detach();
         coordinator.queues().enter(turnCome -> runLater(detached, turnCome), tokens);
         return Outcome.LATER;
+    }
+
+    private Outcome runTransaction(Worker worker, BatchRequest batch, ByteWriter body) {
+        try {
+            new TransactionalBatch(runs, worker, batch).execute(body);
+            batch.request().elapsedMicros = wallMicros.getAsLong() - batch.request().begunMicros;
+            return Outcome.DONE;
+        } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
+            throw coordinator.readFailed(e, batch.request().consistency);
+        } finally {
+            worker.endWrite();
+        }
     }
 
     /// Admits an LWT before it queues for the partition lock. [BatchRun] admits all other batches.

@@ -1,5 +1,6 @@
 package io.helenus.engine.schema;
 
+import io.helenus.engine.schema.options.TransactionalMode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -75,6 +76,11 @@ public final class Schema {
     /// Also finds change logs.
     public @Nullable TableSchema table(UUID tableId) {
         return tablesById.get(tableId);
+    }
+
+    public boolean hasTransactionalTables() {
+        return tablesById.values().stream()
+                .anyMatch(table -> table.options().transactionalMode() != TransactionalMode.OFF);
     }
 
     /// The schema of the next epoch.

@@ -70,7 +70,9 @@ final class Completion {
                                 state.isHeldBy(attempt) || state.fence() >= attempt.number()
                                         ? null
                                         : state.fencing(attempt).toChange());
-        return home != null && home.isHeldBy(attempt) && home.holder() instanceof CommitRecord record
+        return home != null
+                        && home.isHeldBy(attempt)
+                        && home.holder() instanceof CommitRecord record
                 ? record
                 : null;
     }
@@ -99,7 +101,10 @@ final class Completion {
                             request(write.address(), table),
                             state ->
                                     state.isHeldBy(attempt)
-                                            ? state.committed(attempt, record.timestamp(), write.receipt())
+                                            ? state.committed(
+                                                            attempt,
+                                                            record.timestamp(),
+                                                            write.receipt())
                                                     .toChange(mutation)
                                             : null,
                             Event.APPLIED));

@@ -76,15 +76,17 @@ final class RecoverySweep {
         if (!isRunning.compareAndSet(false, true)) {
             return;
         }
-        services.environment().queued().execute(() -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                warn("the search for them", e);
-            } finally {
-                isRunning.set(false);
-            }
-        });
+        services.environment()
+                .queued()
+                .execute(() -> {
+                    try {
+                        task.run();
+                    } catch (RuntimeException e) {
+                        warn("the search for them", e);
+                    } finally {
+                        isRunning.set(false);
+                    }
+                });
     }
 
     /// The watch list lacks the registers from before a restart, those that were streamed to this node, and those of which
@@ -157,10 +159,12 @@ final class RecoverySweep {
 
     private boolean isOverdue(Suspect suspect) {
         long idleMillis =
-                TimeUnit.NANOSECONDS.toMillis(services.nanoTime() - suspect.register().sinceNanos());
+                TimeUnit.NANOSECONDS.toMillis(
+                        services.nanoTime() - suspect.register().sinceNanos());
         return suspect.holders().stream()
                 .map(Holder::lease)
-                .allMatch(lease -> idleMillis >= lease.millis() && lease.epoch() <= services.calls().epoch());
+                .allMatch(lease ->
+                        idleMillis >= lease.millis() && lease.epoch() <= services.calls().epoch());
     }
 
     private void work() {
@@ -192,7 +196,9 @@ final class RecoverySweep {
         Completion completion = new Completion(services, services.newSession());
         PartitionState state = completion.read(address);
         Holder holder = state == null ? null : state.holder();
-        if (holder != null && suspect.holders().stream().anyMatch(seen -> seen.attempt().equals(holder.attempt()))) {
+        if (holder != null
+                && suspect.holders().stream()
+                        .anyMatch(seen -> seen.attempt().equals(holder.attempt()))) {
             completion.recover(address, holder);
         }
         // It has no TTL, so on a replica that has missed the release it would outlive the release.
@@ -204,7 +210,8 @@ final class RecoverySweep {
 
     /// Null if the table has been dropped, and no other table depends on this register.
     private @Nullable String keyspaceOf(Suspect suspect) {
-        ReplicatedTable table = services.environment().tables().apply(suspect.register().key().table());
+        ReplicatedTable table =
+                services.environment().tables().apply(suspect.register().key().table());
         if (table != null) {
             return table.keyspace();
         }

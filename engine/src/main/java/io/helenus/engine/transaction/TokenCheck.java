@@ -52,7 +52,8 @@ final class TokenCheck {
     }
 
     Receipt receipt(byte[] result, long nowMicros) {
-        return new Receipt(fingerprint, result, nowMicros + TimeUnit.MICROSECONDS.convert(RETENTION));
+        return new Receipt(
+                fingerprint, result, nowMicros + TimeUnit.MICROSECONDS.convert(RETENTION));
     }
 
     /// The result for a retry.

@@ -99,7 +99,8 @@ final class TransactionSnapshot implements Snapshot, AutoCloseable {
                 if (!rows.row()) {
                     return latest;
                 }
-                RowView row = new RowView().wrap(rows.rowArray(), rows.rowOffset(), rows.rowLength());
+                RowView row =
+                        new RowView().wrap(rows.rowArray(), rows.rowOffset(), rows.rowLength());
                 return Math.max(latest, WatchedCursor.latestIn(row));
             }
             if (command.table().hasStatic()) {

@@ -192,15 +192,17 @@ public final class Transactions {
 
         /// The client does not wait for this, but the next transaction in the queue does.
         private void cleanUp(Consumer<Completion> work) {
-            services.environment().queued().execute(() -> {
-                try {
-                    work.accept(new Completion(services, services.newSession()));
-                } catch (CqlException e) {
-                    LOG.debug("Cleaning up after a transaction is left to recovery", e);
-                } finally {
-                    ticket.leave();
-                }
-            });
+            services.environment()
+                    .queued()
+                    .execute(() -> {
+                        try {
+                            work.accept(new Completion(services, services.newSession()));
+                        } catch (CqlException e) {
+                            LOG.debug("Cleaning up after a transaction is left to recovery", e);
+                        } finally {
+                            ticket.leave();
+                        }
+                    });
             isCleaningUp = true;
         }
     }

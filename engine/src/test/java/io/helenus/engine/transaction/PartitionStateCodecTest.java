@@ -64,6 +64,7 @@ final class PartitionStateCodecTest {
         byte[] bytes = PartitionStateCodec.encode(FREE);
         bytes[0] = 2;
         assertThatThrownBy(() -> PartitionStateCodec.decode(bytes))
-                .hasMessage("Transaction state has format version 2, but this release reads only 1");
+                .hasMessage(
+                        "Transaction state has format version 2, but this release reads only 1");
     }
 }

@@ -41,7 +41,13 @@ public final class WatchedCursor implements RowCursor {
         note(source.beforeTimestamp());
         note(source.afterTimestamp());
         switch (kind) {
-            case ROW -> note(latestIn(row.wrap(source.valueArray(), source.valueOffset(), source.valueLength())));
+            case ROW ->
+                    note(
+                            latestIn(
+                                    row.wrap(
+                                            source.valueArray(),
+                                            source.valueOffset(),
+                                            source.valueLength())));
             case ELEMENT, COLUMN_DELETION -> {
                 element.wrap(source.valueArray(), source.valueOffset(), source.valueLength());
                 note(element.isColumnDeletion() ? element.timestamp() : element.cell().timestamp());

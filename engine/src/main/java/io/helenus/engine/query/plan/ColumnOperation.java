@@ -149,9 +149,15 @@ abstract sealed class ColumnOperation {
                     TimeUuids uuids = workspace.evaluation.timeUuids();
                     while (elements.next()) {
                         if (times.ordersLists) {
-                            orderedPath(workspace, times.timestamp * TimeUuid.STEPS, uuids.nextSteps(1));
+                            orderedPath(
+                                    workspace,
+                                    times.timestamp * TimeUuid.STEPS,
+                                    uuids.nextSteps(1));
                         } else {
-                            listPath(workspace, uuids.nextMostSignificant(), uuids.leastSignificant());
+                            listPath(
+                                    workspace,
+                                    uuids.nextMostSignificant(),
+                                    uuids.leastSignificant());
                         }
                         element(workspace, times, array, elements.offset(), elements.length(), out);
                     }

@@ -6,6 +6,7 @@ import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.types.NativeType;
 import io.helenus.gossip.ring.Murmur3Token;
@@ -53,6 +54,7 @@ public final class ModificationPlan {
     private final boolean readsFirst;
     private final boolean editsAgain;
     private final boolean counts;
+    private final boolean isTransactional;
     private final @Nullable IfClause condition;
 
     ModificationPlan(
@@ -87,6 +89,7 @@ public final class ModificationPlan {
         this.editsAgain = readsFirst && (isRepeated(staticComplex) || isRepeated(rowComplex));
         this.counts = operations.stream().anyMatch(AddToCounter.class::isInstance);
         this.condition = condition;
+        isTransactional = table.options().transactionalMode() != TransactionalMode.OFF;
     }
 
     private static <T extends ColumnOperation> List<T> of(
@@ -191,6 +194,14 @@ public final class ModificationPlan {
         return where.rows(workspace);
     }
 
+    /// The rows that it writes or deletes, also by a slice or with their partition.
+    public List<PositionRange> writtenRanges(Workspace workspace) {
+        if (extent == Extent.PARTITION) {
+            return List.of(PositionRange.rows());
+        }
+        return deletesSlice() ? clustering.deletedRanges(workspace.evaluation) : rows(workspace);
+    }
+
     /// Whether it deletes a slice of rows, as opposed to whole partitions or rows that it names.
     public boolean deletesSlice() {
         return extent == Extent.RANGES && !clustering.isRows();
@@ -236,7 +247,11 @@ public final class ModificationPlan {
             long nowSeconds,
             WriteTimes times,
             MutationTarget target) {
-        times.set(timestamp(workspace, requestTimestamp), ttl(workspace), nowSeconds);
+        times.set(
+                timestamp(workspace, requestTimestamp),
+                ttl(workspace),
+                nowSeconds,
+                isTransactional);
         write(workspace, times, target);
     }
 
@@ -254,7 +269,26 @@ public final class ModificationPlan {
             WriteTimes times,
             MutationTarget target) {
         boolean isRange = extent == Extent.PARTITION || deletesSlice();
-        times.set(isRange ? timestamp - 1 : timestamp, ttl(workspace), nowSeconds);
+        executeIn(
+                workspace,
+                partition,
+                isRange ? timestamp - 1 : timestamp,
+                nowSeconds,
+                times,
+                target);
+    }
+
+    /// Writes to one of the statement's partitions, whose key has been evaluated before, and ignores USING TIMESTAMP.
+    ///
+    /// @param partition token, length and key
+    public void executeIn(
+            Workspace workspace,
+            byte[] partition,
+            long timestamp,
+            long nowSeconds,
+            WriteTimes times,
+            MutationTarget target) {
+        times.set(timestamp, ttl(workspace), nowSeconds, isTransactional);
         int keyAt = RowKeys.PARTITION_KEY_OFFSET;
         ByteWriter key = workspace.partitionKey.clear();
         key.writeBytes(partition, keyAt, partition.length - keyAt);
@@ -286,7 +320,11 @@ public final class ModificationPlan {
             WriteTimes times,
             ByteWriter key,
             ByteWriter value) {
-        times.set(timestamp(workspace, requestTimestamp), ttl(workspace), nowSeconds);
+        times.set(
+                timestamp(workspace, requestTimestamp),
+                ttl(workspace),
+                nowSeconds,
+                isTransactional);
         ByteWriter partition = workspace.partitionKey.clear();
         partitions.writeKey(workspace.evaluation, workspace.slice, partition);
         int length = partition.length();

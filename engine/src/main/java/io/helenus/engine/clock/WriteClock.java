@@ -1,16 +1,15 @@
-package io.helenus.engine.query;
+package io.helenus.engine.clock;
 
-import io.helenus.engine.clock.IssuedTimes;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /// Timestamps for writes that bring none of their own: microseconds since 1970, strictly increasing. Any
 /// thread.
-final class WriteClock implements IssuedTimes {
+public final class WriteClock implements IssuedTimes {
     private final LongSupplier wallMicros;
     private final AtomicLong newest = new AtomicLong();
 
-    WriteClock(LongSupplier wallMicros) {
+    public WriteClock(LongSupplier wallMicros) {
         this.wallMicros = wallMicros;
     }
 
@@ -25,12 +24,12 @@ final class WriteClock implements IssuedTimes {
     }
 
     /// Has all that come be later than this one.
-    void startAfter(long micros) {
+    public void startAfter(long micros) {
         newest.accumulateAndGet(micros, Math::max);
     }
 
     /// Microseconds, later than all before.
-    long next() {
+    public long next() {
         while (true) {
             long last = newest.get();
             long proposed = Math.max(wallMicros.getAsLong(), last + 1);

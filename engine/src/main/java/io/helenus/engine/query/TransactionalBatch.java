@@ -1,0 +1,133 @@
+package io.helenus.engine.query;
+
+import io.helenus.engine.coordinator.read.PositionRange;
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.paxos.PaxosKey;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.query.Writing.Part;
+import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.transaction.Participant;
+import io.helenus.engine.transaction.Snapshot;
+import io.helenus.engine.transaction.Transaction;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/// Executes an ordinary write, an LWT or a batch on transactional tables as one transaction. One thread, which blocks.
+final class TransactionalBatch implements Transaction {
+    /// How many rows of a deleted range are searched for timestamps in the future.
+    private static final int RANGE_ROWS_MAX = 1_000;
+
+    /// The rows that the statements write in one partition.
+    private record Written(ReplicatedTable table, List<PositionRange> rows) {}
+
+    private final BatchRun.Shared shared;
+    private final Worker worker;
+    private final BatchRequest batch;
+    private final List<List<byte[]>> partitions = new ArrayList<>(); // of each statement
+    private final List<Participant> participants = new ArrayList<>();
+    private BatchRun run;
+    private boolean isApplied;
+
+    /// Evaluates the partition keys, once: `uuid()` would give others later.
+    TransactionalBatch(BatchRun.Shared shared, Worker worker, BatchRequest batch) {
+        this.shared = shared;
+        this.worker = worker;
+        this.batch = batch;
+        batch.parts().forEach(TransactionalBatch::check);
+        run = new BatchRun(shared, worker, batch);
+        byte[] ofConditions = batch.isConditional() ? run.decision().partition() : null;
+        Map<PaxosKey, Written> written = new LinkedHashMap<>();
+        for (Part part : batch.parts()) {
+            ReplicatedTable table = part.write().table();
+            ModificationPlan plan = part.write().plan();
+            worker.startEvaluation(
+                    batch.request(),
+                    worker.inOrder(part.bound(), part.given()),
+                    batch.request().begunMicros);
+            List<byte[]> prefixes =
+                    ofConditions != null
+                            ? List.of(ofConditions)
+                            : plan.partitionPrefixes(worker.workspace);
+            List<PositionRange> rows = plan.writtenRanges(worker.workspace);
+            partitions.add(prefixes);
+            for (byte[] prefix : prefixes) {
+                written.computeIfAbsent(
+                                new PaxosKey(table.id(), prefix),
+                                _ -> new Written(table, new ArrayList<>()))
+                        .rows()
+                        .addAll(rows);
+            }
+        }
+        written.forEach((key, each) -> participants.add(participant(key.partition(), each)));
+    }
+
+    private static void check(Part part) {
+        ModificationPlan plan = part.write().plan();
+        if (!part.write().table().isTransactional()) {
+            throw CqlException.invalid(
+                    "A batch that writes to a transactional table cannot also write to %s, whose transactional_mode is 'off'"
+                            .formatted(plan.table()));
+        }
+        if (plan.setsTimestamp()
+                || part.bound().statement() instanceof Statement.Batch whole
+                        && whole.timestamp() != null) {
+            throw CqlException.invalid(
+                    "USING TIMESTAMP is not allowed on %s, whose transactional_mode is 'full': the server chooses the timestamps"
+                            .formatted(plan.table()));
+        }
+    }
+
+    /// Even a blind write reads its rows, so that its timestamp can be later than theirs.
+    private static Participant participant(byte[] partition, Written written) {
+        List<PositionRange> rows = PositionRange.union(written.rows());
+        ReadCommand command = new ReadCommand();
+        command.partition(written.table(), null, rows, false).writeBytes(partition);
+        command.expectRows(Math.max(RANGE_ROWS_MAX, rows.size()));
+        boolean isEmpty = rows.isEmpty() && !written.table().hasStatic();
+        return new Participant(written.table(), partition, isEmpty ? null : command);
+    }
+
+    void execute(ByteWriter body) {
+        for (Participant each : participants) {
+            shared.admission()
+                    .admitConditional(each.table(), each.partition(), batch.request().begunMicros);
+        }
+        body.writeBytes(shared.coordinator().transactions().execute(this).result());
+        if (isApplied) {
+            run.countChange();
+        } else {
+            run.countConditional(worker.slot);
+        }
+    }
+
+    @Override
+    public List<Participant> participants() {
+        return participants;
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return false;
+    }
+
+    @Override
+    public Evaluation evaluate(Snapshot snapshot) {
+        run = run.anew();
+        isApplied = true;
+        if (batch.isConditional()) {
+            Decision decision = run.decision();
+            RowAccess rows = snapshot.open(decision.rows());
+            ByteWriter refusal = new ByteWriter();
+            isApplied = run.decide(decision, rows, 0, true, refusal);
+            if (!isApplied) {
+                return new Evaluation(refusal.toArray(), null);
+            }
+        }
+        return new Evaluation(run.answer(), run.change(snapshot, partitions));
+    }
+}

@@ -1,0 +1,176 @@
+package io.helenus.engine.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.engine.Helenus;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.paxos.RegisterSession;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.storage.Cql;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.transaction.TransactionStatistics.Event;
+import io.helenus.engine.transport.Eventually;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A coordinator stops in the middle of a transaction. The simulation covers the same on clusters.
+final class RecoveryTest {
+    @TempDir private Path directory;
+
+    @SuppressWarnings("NullAway.Init")
+    private Helenus node;
+
+    private int attempts;
+
+    @BeforeEach
+    void start() throws IOException {
+        node =
+                Helenus.embedded()
+                        .dataDirectory(directory)
+                        .set("cas_contention_timeout", "60s")
+                        .start();
+        execute(
+                "CREATE KEYSPACE IF NOT EXISTS ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    private int execute(String statement) {
+        return node.session().execute(statement).rows().size();
+    }
+
+    private int rows(String table) {
+        return execute("SELECT * FROM ks." + table);
+    }
+
+    /// Inserts a row into each of some new tables; the last one has the home.
+    private final class Inserts implements Transaction {
+        private final List<Participant> participants;
+        private final boolean commits;
+
+        Inserts(boolean commits, String... tables) {
+            this.commits = commits;
+            Participant[] all = new Participant[tables.length];
+            for (int i = 0; i < all.length; i++) {
+                byte[] partition = {0, 0, 0, 0, 0, 0, 0, (byte) i, 0, 1, 'k'};
+                all[i] = new Participant(create(tables[i]), partition, null);
+            }
+            participants = Arrays.asList(all);
+        }
+
+        @Override
+        public List<Participant> participants() {
+            return participants;
+        }
+
+        @Override
+        public boolean isReadOnly() {
+            return false;
+        }
+
+        @Override
+        public Evaluation evaluate(Snapshot snapshot) {
+            if (!commits) {
+                throw new CancellationException();
+            }
+            ByteWriter row = new ByteWriter();
+            new RowWriter().beginLiveRow(row, snapshot.timestamp(0)).end();
+            MutationBatch writes = new MutationBatch();
+            for (Participant each : participants) {
+                MutationWriter mutation =
+                        new MutationWriter()
+                                .begin(1, Member.keyOf(each).token(), new byte[] {'k'}, 0, 1);
+                Cql.entry(mutation, Cql.row(1), row);
+                writes.add(each.table(), mutation.finish());
+            }
+            return new Evaluation(new byte[0], writes);
+        }
+    }
+
+    private ReplicatedTable create(String name) {
+        execute(
+                "CREATE TABLE IF NOT EXISTS ks.%s (k text, c int, PRIMARY KEY (k, c)) WITH transactional_mode = 'full'"
+                        .formatted(name));
+        return node.storage().tables().stream()
+                .filter(store -> store.name().table().equals(name))
+                .map(store ->
+                        node.transactions()
+                                .services()
+                                .environment()
+                                .tables()
+                                .apply(store.name().id()))
+                .map(Objects::requireNonNull)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /// Runs a transaction up to its commit point, or its evaluation if that throws, and no further.
+    private void abandon(Transaction transaction, int leaseMillis) {
+        TransactionServices services = node.transactions().services();
+        RegisterSession session = services.newSession();
+        TransactionPlan plan = new TransactionPlan(services, session, transaction);
+        AttemptId id = new AttemptId(services.wallMicros(), ++attempts);
+        Attempt attempt =
+                new Attempt(
+                        services,
+                        session,
+                        plan,
+                        new ConflictWait(services, session, 1),
+                        id,
+                        leaseMillis);
+        try {
+            assertThat(attempt.run()).isInstanceOf(Attempt.Committed.class);
+        } catch (CancellationException _) {
+            assertThat(attempt.locked()).isNotEmpty();
+        }
+    }
+
+    private long count(Event event) {
+        return node.transactions().statistics().count(event);
+    }
+
+    @Test
+    void scansBecomeWholeAfterARestartWithoutAnyRequest() throws IOException {
+        abandon(new Inserts(true, "a", "b", "home"), 2_000);
+        node.close();
+        start();
+
+        Eventually.until("all rows are there", () -> rows("a") + rows("b") + rows("home") == 3);
+        Eventually.until("nothing is held", () -> node.transactions().watchedPartitions() == 0);
+    }
+
+    @Test
+    void theNextTransactionAbortsAnAttemptThatHasNotCommitted() {
+        abandon(new Inserts(false, "a", "home"), 10);
+
+        node.transactions().execute(new Inserts(true, "a"));
+
+        assertThat(count(Event.ABORTED)).isOne();
+        assertThat(List.of(rows("a"), rows("home"))).containsExactly(1, 0);
+    }
+
+    @Test
+    void droppedAndTruncatedTablesDoNotHoldUpTheOthers() {
+        abandon(new Inserts(true, "kept", "dropped", "truncated", "home"), 2_000);
+
+        execute("DROP TABLE ks.home");
+        execute("DROP TABLE ks.dropped");
+        execute("TRUNCATE ks.truncated");
+
+        Eventually.until("the record is removed", () -> count(Event.RECOVERED) > 0);
+        assertThat(List.of(rows("kept"), rows("truncated"))).containsExactly(1, 0);
+    }
+}
