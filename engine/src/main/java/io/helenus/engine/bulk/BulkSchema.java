@@ -153,7 +153,8 @@ public final class BulkSchema {
         KeyspaceSchema keyspace = keyspace(keyspaceName);
         TableSchema.Builder numbered =
                 TableSchema.builder(keyspaceName, tableName, there.id()).options(table.options());
-        for (SchemaHeader.Column column : there.columns()) {
+        List<SchemaHeader.Column> columns = there.declaredColumns();
+        for (SchemaHeader.Column column : columns) {
             ColumnSchema here = table.column(column.name());
             if (here == null
                     || here.kind() != column.kind()
@@ -183,10 +184,10 @@ public final class BulkSchema {
                             here.type(),
                             here.descending()));
         }
-        if (there.columns().size() != table.columns().size()) {
+        if (columns.size() != table.columns().size()) {
             throw CqlException.invalid(
                     "Table %s has %d columns, and the schema %d"
-                            .formatted(table, there.columns().size(), table.columns().size()));
+                            .formatted(table, columns.size(), table.columns().size()));
         }
         Schema dropped =
                 schema.apply(new SchemaTransformation.DropTable(keyspace.name(), tableName));
@@ -210,5 +211,14 @@ public final class BulkSchema {
             throw CqlException.invalid("table %s does not exist".formatted(name));
         }
         return table;
+    }
+
+    /// @throws CqlException if the table has siblings, whose rows need a dot from a replica
+    static void requireNoSiblings(TableSchema table) {
+        if (table.keepsSiblings()) {
+            throw CqlException.invalid(
+                    "Table %s keeps siblings: only a node can write its rows; use COPY FROM"
+                            .formatted(table));
+        }
     }
 }

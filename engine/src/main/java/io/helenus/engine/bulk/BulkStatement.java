@@ -53,6 +53,7 @@ record BulkStatement(
                     "Table %s.%s has counters: only a node can increment them; use COPY FROM"
                             .formatted(table.keyspace(), table.name()));
         }
+        BulkSchema.requireNoSiblings(table);
         List<CqlType> keyTypes = table.partitionKey().stream().map(ColumnSchema::type).toList();
         Markers markers = new Markers(parsed.bindMarkers(), keyTypes.size());
         TermBinder binder =

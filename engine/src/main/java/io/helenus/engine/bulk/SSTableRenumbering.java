@@ -94,6 +94,11 @@ public final class SSTableRenumbering {
 
     /// The new number of each old one.
     private int[] numbers(Path source, SchemaHeader.Content from) throws IOException {
+        if (from.hasSiblings() != target.keepsSiblings()) {
+            throw new IOException(
+                    "%s was written for a table with another conflict_resolution than %s"
+                            .formatted(source, target));
+        }
         int[] found = new int[ColumnSchema.ID_MAX + 1];
         Arrays.fill(found, DROPPED);
         for (SchemaHeader.Column column : from.columns()) {

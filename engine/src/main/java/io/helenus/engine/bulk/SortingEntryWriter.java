@@ -30,6 +30,7 @@ public final class SortingEntryWriter implements AutoCloseable {
             long memoryBytes,
             long fileBytes)
             throws IOException {
+        BulkSchema.requireNoSiblings(table);
         tasks = new BulkTasks(environment.executor(), output);
         directory = BulkDirectory.create(environment.files(), output);
         sink =

@@ -5,6 +5,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.CqlException.Unavailable;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Finds the replicas of a keyspace's tokens, and checks that enough are up for a consistency level. Statements hold on
@@ -20,6 +21,7 @@ public final class KeyspaceReplicas {
     private final Gate gate;
     private volatile ReplicaLayout layout;
     private volatile @Nullable ViewReplicaPairing pairing; // created by the first view update
+    private final AtomicLong placementChanges = new AtomicLong();
 
     KeyspaceReplicas(ReplicaLayout layout, Gate gate) {
         this.layout = layout;
@@ -29,9 +31,15 @@ public final class KeyspaceReplicas {
     /// The cluster, or the replication of the keyspace, is another one now.
     void areAt(ReplicaLayout now) {
         if (!now.equals(layout)) {
+            placementChanges.incrementAndGet();
             layout = now;
             pairing = null; // the same layout may come back later
         }
+    }
+
+    /// How often the replicas of the keyspace have changed in this process.
+    public long placementChanges() {
+        return placementChanges.get();
     }
 
     /// The pairing of base and view replicas under the current layout.

@@ -6,12 +6,14 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.replica.PartitionLocks.Turn;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Tells the client when a write that could not be finished at once is done.
 abstract class WaitingWrite extends WriteCompletion {
     private final Completion later;
     private final List<String> warnings;
+    private List<String> addedWarnings = List.of(); // published by the end of the write
     private final @Nullable Turn turn;
 
     /// @param turn that ends with the write
@@ -20,6 +22,20 @@ abstract class WaitingWrite extends WriteCompletion {
         this.later = later;
         this.turn = turn;
         warnings = request.warnings();
+    }
+
+    /// Adds a warning to the response, before the write ends.
+    void warn(String text) {
+        addedWarnings = concat(addedWarnings, List.of(text));
+    }
+
+    /// For a write that has finished within the call, whose response takes its warnings from the request.
+    List<String> addedWarnings() {
+        return addedWarnings;
+    }
+
+    private static List<String> concat(List<String> first, List<String> second) {
+        return second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /// Counts the write.
@@ -34,7 +50,7 @@ abstract class WaitingWrite extends WriteCompletion {
     protected void written() {
         endTurn();
         measure();
-        later.done(answer(), warnings);
+        later.done(answer(), concat(warnings, addedWarnings));
     }
 
     @Override

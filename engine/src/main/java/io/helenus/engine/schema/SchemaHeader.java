@@ -1,5 +1,6 @@
 package io.helenus.engine.schema;
 
+import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -26,11 +27,32 @@ import org.jspecify.annotations.Nullable;
 /// | name     | string  |                                                                      |
 /// | type     | string  | as in CQL                                                            |
 ///
+/// A table with siblings lists its hidden clustering columns last, so tools decode its keys like any others.
+///
 /// What may follow the columns is passed over, so a later release can say more without a new version.
 public final class SchemaHeader {
     private static final int VERSION = 1;
 
+    /// The hidden clustering columns of a table with siblings.
+    private static final List<String> DOT_COLUMNS = List.of("[actor]", "[counter]", "[previous]");
+
     private SchemaHeader() {}
+
+    /// The clustering columns of the table's stored rows.
+    private static List<ColumnSchema> storedClustering(TableSchema table) {
+        List<ColumnSchema> columns = new ArrayList<>(table.clustering());
+        for (int i = 0; table.keepsSiblings() && i < DOT_COLUMNS.size(); i++) {
+            columns.add(
+                    new ColumnSchema(
+                            ColumnSchema.ID_MAX - i,
+                            DOT_COLUMNS.get(i),
+                            ColumnKind.CLUSTERING,
+                            columns.size(),
+                            NativeType.BIGINT,
+                            false));
+        }
+        return columns;
+    }
 
     /// What a header says.
     ///
@@ -38,6 +60,21 @@ public final class SchemaHeader {
     public record Content(UUID id, String keyspace, String table, List<Column> columns) {
         public Content {
             columns = List.copyOf(columns);
+        }
+
+        /// Whether the file is of a table with siblings.
+        public boolean hasSiblings() {
+            return columns.stream().anyMatch(Content::isHidden);
+        }
+
+        /// Without the hidden clustering columns of a table with siblings.
+        public List<Column> declaredColumns() {
+            return columns.stream().filter(column -> !isHidden(column)).toList();
+        }
+
+        private static boolean isHidden(Column column) {
+            int index = ColumnSchema.ID_MAX - column.id();
+            return index < DOT_COLUMNS.size() && column.name().equals(DOT_COLUMNS.get(index));
         }
     }
 
@@ -70,7 +107,9 @@ public final class SchemaHeader {
         return encode(table, columns);
     }
 
-    private static byte[] encode(TableSchema table, List<ColumnSchema> columns) {
+    private static byte[] encode(TableSchema table, List<ColumnSchema> visible) {
+        List<ColumnSchema> columns = new ArrayList<>(visible);
+        storedClustering(table).stream().skip(table.clustering().size()).forEach(columns::add);
         ByteWriter out = new ByteWriter(256);
         out.writeByte(VERSION);
         out.writeLong(table.id().getMostSignificantBits());
@@ -94,6 +133,10 @@ public final class SchemaHeader {
     ///
     /// @throws IllegalArgumentException that says what does not fit
     public static void requireFits(Content file, TableSchema table) {
+        if (file.hasSiblings() != table.keepsSiblings()) {
+            throw new IllegalArgumentException(
+                    "it was written for a table with another conflict_resolution than " + table);
+        }
         boolean same = file.id().equals(table.id());
         int keys = 0;
         for (Column column : file.columns()) {
@@ -122,13 +165,11 @@ public final class SchemaHeader {
                         "here it is %s %s".formatted(here.kind(), here.type().cqlName()));
             }
         }
-        if (keys != table.partitionKey().size() + table.clustering().size()) {
+        int expected = table.partitionKey().size() + storedClustering(table).size();
+        if (keys != expected) {
             throw new IllegalArgumentException(
                     "its primary key has %d columns, that of %s %d"
-                            .formatted(
-                                    keys,
-                                    table,
-                                    table.partitionKey().size() + table.clustering().size()));
+                            .formatted(keys, table, expected));
         }
     }
 
@@ -140,7 +181,7 @@ public final class SchemaHeader {
         List<ColumnSchema> keys =
                 column.kind() == ColumnKind.PARTITION_KEY
                         ? table.partitionKey()
-                        : table.clustering();
+                        : storedClustering(table);
         ColumnSchema here = column.position() < keys.size() ? keys.get(column.position()) : null;
         if (here == null
                 || here.descending() != column.descending()

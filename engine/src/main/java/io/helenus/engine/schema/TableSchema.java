@@ -2,6 +2,7 @@ package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.options.CompactionParams;
+import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.UserType;
@@ -382,6 +383,11 @@ public final class TableSchema {
     /// Whether its columns are counters, those of its key apart; it stays so when all of them are dropped.
     public boolean isCounter() {
         return isCounter;
+    }
+
+    /// Whether concurrent writes to a row are kept side by side, under hidden clustering columns.
+    public boolean keepsSiblings() {
+        return options.conflictResolution() == ConflictResolution.SIBLINGS;
     }
 
     /// Whether its rows are computed when they are read.

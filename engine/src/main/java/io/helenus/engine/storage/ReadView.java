@@ -75,6 +75,7 @@ public final class ReadView implements AutoCloseable {
     private @Nullable MissingRanges missing;
 
     private @Nullable Projection projection;
+    private boolean keepsSiblings;
 
     // One for each source; every walk uses them again, however many a read makes.
     private final List<MemtableCursor> memtableCursors = new ArrayList<>();
@@ -99,7 +100,9 @@ public final class ReadView implements AutoCloseable {
         view = pins.pin(slot, of);
         MissingRanges after = of.missingRanges();
         missing = after == null ? before : after;
-        DroppedCells dropped = of.settings().dropped();
+        TableSettings settings = of.settings();
+        keepsSiblings = settings.keepsSiblings();
+        DroppedCells dropped = settings.dropped();
         hidden = dropped == null || !dropped.hidesFromReads() ? null : dropped;
         return this;
     }
@@ -154,6 +157,7 @@ public final class ReadView implements AutoCloseable {
             }
             sources[count++] =
                     memtableCursor(memtableCursors, i)
+                            .skippingDeleted(keepsSiblings)
                             .open(
                                     memtable,
                                     holder,

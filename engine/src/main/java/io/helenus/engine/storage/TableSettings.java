@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// @param flushPeriodMillis `memtable_flush_period_in_ms`, 0 for never
 /// @param backup what is kept beside the data
 /// @param indexes of which every memtable and every SSTable is to have a part
+/// @param keepsSiblings whether its range deletions shadow every entry in their range, so that reads can seek past them
 public record TableSettings(
         SSTableOptions sstable,
         Headers schemaHeader,
@@ -23,7 +24,8 @@ public record TableSettings(
         boolean durableWrites,
         long flushPeriodMillis,
         TableBackup backup,
-        List<IndexedTerms> indexes) {
+        List<IndexedTerms> indexes,
+        boolean keepsSiblings) {
     /// The bytes that explain a file.
     @FunctionalInterface
     public interface Headers {
@@ -46,6 +48,26 @@ public record TableSettings(
         if (flushPeriodMillis < 0) {
             throw new IllegalArgumentException("flushPeriodMillis is " + flushPeriodMillis);
         }
+    }
+
+    /// Of a table without siblings.
+    public TableSettings(
+            SSTableOptions sstable,
+            Headers schemaHeader,
+            @Nullable DroppedCells dropped,
+            boolean durableWrites,
+            long flushPeriodMillis,
+            TableBackup backup,
+            List<IndexedTerms> indexes) {
+        this(
+                sstable,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                flushPeriodMillis,
+                backup,
+                indexes,
+                false);
     }
 
     /// Of a table without indexes.
@@ -75,21 +97,49 @@ public record TableSettings(
 
     public TableSettings withDurableWrites(boolean durable) {
         return new TableSettings(
-                sstable, schemaHeader, dropped, durable, flushPeriodMillis, backup, indexes);
+                sstable,
+                schemaHeader,
+                dropped,
+                durable,
+                flushPeriodMillis,
+                backup,
+                indexes,
+                keepsSiblings);
     }
 
     public TableSettings withSSTable(SSTableOptions options) {
         return new TableSettings(
-                options, schemaHeader, dropped, durableWrites, flushPeriodMillis, backup, indexes);
+                options,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                flushPeriodMillis,
+                backup,
+                indexes,
+                keepsSiblings);
     }
 
     public TableSettings withFlushPeriodMillis(long millis) {
         return new TableSettings(
-                sstable, schemaHeader, dropped, durableWrites, millis, backup, indexes);
+                sstable,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                millis,
+                backup,
+                indexes,
+                keepsSiblings);
     }
 
     public TableSettings withBackup(TableBackup kept) {
         return new TableSettings(
-                sstable, schemaHeader, dropped, durableWrites, flushPeriodMillis, kept, indexes);
+                sstable,
+                schemaHeader,
+                dropped,
+                durableWrites,
+                flushPeriodMillis,
+                kept,
+                indexes,
+                keepsSiblings);
     }
 }

@@ -53,6 +53,12 @@ public final class ReadTally {
         check();
     }
 
+    /// Counts bytes that another reader has read on behalf of this one.
+    public void addBytes(long count) {
+        bytes += count;
+        check();
+    }
+
     void boundary(RowCursor at) {
         boolean counted =
                 at.beforeTimestamp() != RowCursor.NO_DELETION && counts(at.beforeDeletionTime())

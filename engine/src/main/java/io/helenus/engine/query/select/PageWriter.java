@@ -184,6 +184,34 @@ final class PageWriter {
         return true;
     }
 
+    /// Takes the siblings of one row into one page: this page if they fit or it is empty, else the next. For results that
+    /// are neither grouped nor sorted.
+    ///
+    /// @param siblings at most [#leftByLimits]
+    void takeTogether(List<? extends RowValues> siblings, byte[] key, int keyLength, int keyIndex) {
+        if (siblings.isEmpty()) {
+            return;
+        }
+        if (rowCount > 0 && siblings.size() > pageRowsMax - rowCount) {
+            hasMore = true;
+        } else if (take(siblings.getFirst(), key, 0, keyLength, keyIndex)) {
+            for (RowValues sibling : siblings.subList(1, siblings.size())) {
+                Selector.writeAll(plan().selectors(), sibling, slice, rows);
+                boolean _ = fits(false);
+                countAppended(1, keyIndex);
+            }
+        }
+    }
+
+    /// The rows that `LIMIT` and `PER PARTITION LIMIT` still allow.
+    int leftByLimits() {
+        return Math.min(rowsLeft, leftInPartition);
+    }
+
+    int leftInPartition() {
+        return leftInPartition;
+    }
+
     /// Remembers the key of the row that was written last, at which the next page would resume.
     void noteLastKey(byte[] key, int offset, int length) {
         lastKey.clear().writeBytes(key, offset, length);
@@ -193,7 +221,7 @@ final class PageWriter {
     void notePosition(int keyIndex) {
         lastKeyIndex = keyIndex;
         lastLeftInPartition = leftInPartition;
-        full = isPaged() && rowCount == pageRowsMax;
+        full = isPaged() && rowCount >= pageRowsMax;
     }
 
     ByteWriter lastKey() {
@@ -255,7 +283,7 @@ final class PageWriter {
     }
 
     private boolean isFull() {
-        return rowCount == pageRowsMax || isPaged() && rows.length() >= pageBytesMax;
+        return rowCount >= pageRowsMax || isPaged() && rows.length() >= pageBytesMax;
     }
 
     /// Counts the row that was written last.

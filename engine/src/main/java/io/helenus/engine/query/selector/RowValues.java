@@ -17,6 +17,11 @@ public interface RowValues {
 
     Evaluation evaluation();
 
+    /// The value of `context()`; only a row of a table with siblings has it.
+    default byte[] context() {
+        throw new IllegalStateException("Only a sibling has a context");
+    }
+
     /// Puts the result of an aggregate into `out`; only the row that stands for all of them has it.
     default void aggregate(int index, Slice out) {
         throw new IllegalStateException("An aggregate has no value for a single row");

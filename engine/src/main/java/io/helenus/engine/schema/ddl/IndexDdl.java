@@ -79,6 +79,7 @@ final class IndexDdl {
         if (table.isCounter()) {
             throw CqlException.invalid("Secondary indexes on counter tables aren't supported");
         }
+        SiblingTableRules.refuse(table, "secondary indexes");
         List<IndexTarget> targets = targets(table, create, custom);
         String name = said == null ? freeName(keyspace, table, targets) : said.text();
         IndexSchema made = index(table, name, targets, custom ? indexClass : null, options);

@@ -18,6 +18,7 @@ final class TableOptionRules {
     /// @return the table with the options to store
     static TableSchema apply(@Nullable TableSchema before, TableSchema after, DdlContext context) {
         check(after);
+        SiblingTableRules.check(before, after);
         TableOptions options = after.options();
         if (options.changeFeed().isEnabled()) {
             ChangeFeedOption previous =

@@ -113,6 +113,7 @@ final class ViewDdl {
         if (base.isCounter()) {
             throw CqlException.invalid("Materialized views are not supported on counter tables");
         }
+        SiblingTableRules.refuse(base, "materialized views");
         if (base.isCompact()) {
             throw CqlException.invalid(
                     "Materialized views are not supported on COMPACT STORAGE tables");

@@ -70,6 +70,7 @@ public final class MemtableCursor implements RowCursor {
 
     private byte[] skipKey = NOTHING;
     private boolean prefetches;
+    private boolean skipsDeleted;
 
     public MemtableCursor(MemtableReaders readers) {
         this.readers = readers;
@@ -79,6 +80,13 @@ public final class MemtableCursor implements RowCursor {
     /// Makes this cursor load each stripe into the CPU's caches as it enters it. For reading all of a memtable at rest.
     public MemtableCursor prefetching() {
         prefetches = true;
+        return this;
+    }
+
+    /// Makes this cursor seek past the entries inside range deletions, until it is closed. Only for a table in which a range
+    /// deletion shadows all entries in its range.
+    public MemtableCursor skippingDeleted(boolean skips) {
+        skipsDeleted = skips;
         return this;
     }
 
@@ -565,9 +573,24 @@ public final class MemtableCursor implements RowCursor {
             afterDeletionTime = boundDeletionTime;
             bounds.forward();
             takeBoundForward();
-            return;
+        } else {
+            takeBoundReverse();
         }
-        takeBoundReverse();
+        if (skipsDeleted && afterTimestamp != NO_DELETION && list != 0 && !isBoundNext()) {
+            skipToBound();
+        }
+    }
+
+    private void skipToBound() {
+        byte[] next = bound;
+        if (next == null) { // the deletion goes on beyond the range
+            entry = 0;
+        } else if (reversed) {
+            entry = lists().lastBefore(list, next, 0, next.length);
+        } else {
+            entry = lists().firstAtOrAfter(list, next, 0, next.length);
+        }
+        takeEntry();
     }
 
     @Override
@@ -723,6 +746,7 @@ public final class MemtableCursor implements RowCursor {
     @Override
     public void close() {
         finish();
+        skipsDeleted = false;
         holder = null;
         heldIndex = -1;
         heldStripe = null;

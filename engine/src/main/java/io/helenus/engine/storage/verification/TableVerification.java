@@ -179,6 +179,11 @@ public final class TableVerification {
         state = new State(ranges().with(newer), mark.lapses(), mark.truncatedAtMicros());
     }
 
+    /// How often [#lapse] was called in this process.
+    public long lapses() {
+        return state.lapses();
+    }
+
     /// Forgets all verifications, durably. To be called before the table loses rows.
     public void lapse() throws IOException {
         synchronized (table.fileLock()) {

@@ -149,7 +149,7 @@ public final class NodeStorage implements StorageListener {
     }
 
     /// Throws away what the node does not own any more.
-    void cleanUp() {
+    public void cleanUp() {
         var _ =
                 engine.flushAll()
                         .thenRun(() -> {
@@ -172,7 +172,9 @@ public final class NodeStorage implements StorageListener {
                 table.dropped().isEmpty() ? null : table.droppedCells(),
                 keyspace == null || keyspace.durableWrites(),
                 cluster.flushMillis(),
-                TableBackup.none());
+                TableBackup.none(),
+                List.of(),
+                table.keepsSiblings());
     }
 
     private void openTable(TableSchema table) throws IOException {
