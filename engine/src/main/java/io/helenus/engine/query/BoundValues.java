@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import java.util.zip.CRC32C;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
@@ -75,6 +76,17 @@ public final class BoundValues {
             bytes += Math.max(0, lengths[i]);
         }
         return bytes;
+    }
+
+    /// The CRC32C of all values.
+    long checksum() {
+        CRC32C crc = new CRC32C();
+        for (int i = 0; i < count; i++) {
+            if (lengths[i] > 0) {
+                crc.update(array, offsets[i], lengths[i]);
+            }
+        }
+        return crc.getValue();
     }
 
     public int count() {

@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.query.stale.StaleValueGuard;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,7 @@ public final class ClientState {
     private final boolean isInternal;
     private final AtomicBoolean warnedOfUse = new AtomicBoolean();
     private final PreparedAnew preparedAnew = new PreparedAnew();
+    private final StaleValueGuard staleValueGuard = new StaleValueGuard();
 
     public ClientState(String remoteAddress) {
         this(remoteAddress, false);
@@ -61,6 +63,10 @@ public final class ClientState {
     /// Which statements the client has prepared since they changed. Any thread.
     PreparedAnew preparedAnew() {
         return preparedAnew;
+    }
+
+    StaleValueGuard staleValueGuard() {
+        return staleValueGuard;
     }
 
     /// For messages and traces, e.g. `127.0.0.1:51234`.

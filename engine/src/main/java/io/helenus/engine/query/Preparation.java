@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.query.stale.StaleValueGuard;
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.result.ResultKind;
@@ -64,6 +65,10 @@ final class Preparation {
         }
         if (binding.change() != 0) {
             statement.preparedAt(binding.change());
+            if (binding.markersChange() != 0
+                    && !request.client.preparedAnew().knows(statement.place(), binding.change())) {
+                request.client.staleValueGuard().open(wallMicros.getAsLong() / 1000);
+            }
             request.client.preparedAnew().prepared(statement.place(), binding.change());
         }
         writePrepared(statement, binding, request.protocolVersion, body);
@@ -133,6 +138,25 @@ final class Preparation {
         if (client.preparedAnew().refuses(statement.place(), change, preparedSince, nowMillis)) {
             throw new CqlException.Unprepared(statement.id());
         }
+    }
+
+    /// Refuses values that the client may have encoded before it prepared the statement again; see
+    /// [io.helenus.engine.query.stale].
+    ///
+    /// @return whether the values are suspect but were accepted, which settles the rest of a batch
+    /// @throws CqlException.Unprepared to make the client encode them again
+    boolean checkForStaleValues(
+            PreparedStatement statement, BoundValues values, ClientState client) {
+        StaleValueGuard guard = client.staleValueGuard();
+        if (!guard.mayBeOpen()
+                || !guard.isOpen(wallMicros.getAsLong() / 1000)
+                || !statement.lacksNewFields(values)) {
+            return false;
+        }
+        if (guard.refuses((long) statement.place() << Integer.SIZE | values.checksum())) {
+            throw new CqlException.Unprepared(statement.id());
+        }
+        return true;
     }
 
     private void forget(PreparedStatement statement) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.engine.error.CqlException;
@@ -234,6 +235,26 @@ final class PreparedStatement implements RequestHandler.Prepared {
     @Override
     public int markerCount() {
         return binding.bound().markers().size();
+    }
+
+    /// Whether the markers have changed, and a value lacks a field of its user type.
+    boolean lacksNewFields(BoundValues values) {
+        Binding current = binding;
+        List<ColumnSpec> markers = current.bound().markers();
+        for (int i = 0; current.markersChange() != 0 && i < values.count(); i++) {
+            String name = values.name(i);
+            int marker = name == null ? i : current.bound().markerIndex(name);
+            if (marker >= 0
+                    && marker < markers.size()
+                    && MissingFields.in(
+                            markers.get(marker).type(),
+                            values.array(),
+                            values.offset(i),
+                            values.length(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     List<ColumnSpec> markers() {

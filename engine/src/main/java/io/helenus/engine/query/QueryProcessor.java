@@ -259,6 +259,7 @@ public final class QueryProcessor implements RequestHandler {
             Completion later) {
         PreparedStatement ours = ours(statement);
         PreparedStatement.Binding binding = preparation.boundFor(ours, request);
+        var _ = preparation.checkForStaleValues(ours, request.values, request.client);
         Statement.Bound bound = binding.bound();
         String inUse = request.client.keyspace();
         if (ours.keyspace() != null
@@ -740,12 +741,17 @@ public final class QueryProcessor implements RequestHandler {
         List<Writing.Part> parts = new ArrayList<>(entries.size());
         int onCounters = 0;
         int usingMillis = 0; // the longest of its statements
+        boolean valuesSettled = false;
         for (BatchEntry entry : entries) {
             Statement.Bound bound;
             Prepared statement = entry.prepared();
             String text = entry.text();
             if (statement != null) {
                 bound = preparation.boundFor(ours(statement), request).bound();
+                valuesSettled =
+                        valuesSettled
+                                || preparation.checkForStaleValues(
+                                        ours(statement), entry.values(), request.client);
             } else if (text != null) {
                 CqlParser.Parsed parsed = StatementBinder.parse(text);
                 bound =

@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.types.CqlType;
@@ -79,11 +80,6 @@ final class ToldMetadata {
     }
 
     private static boolean hasUserType(ColumnSpec marker) {
-        return hasUserType(marker.type());
-    }
-
-    private static boolean hasUserType(CqlType type) {
-        return type instanceof UserType
-                || type.subTypes().stream().anyMatch(ToldMetadata::hasUserType);
+        return MissingFields.hasUserType(marker.type());
     }
 }

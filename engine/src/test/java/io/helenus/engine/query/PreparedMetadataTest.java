@@ -1,5 +1,9 @@
 package io.helenus.engine.query;
 
+import java.time.ZoneOffset;
+import java.time.Instant;
+import java.time.Clock;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -131,6 +135,7 @@ final class PreparedMetadataTest {
             node.session().execute("CREATE TABLE ks.u (k int PRIMARY KEY, a frozen<address>)");
             byte[] id = prepare(node, insert).id();
             byte[] value = new ByteWriter().writeInt(1).writeByte('a').toArray();
+            byte[] whole = new ByteWriter().writeBytes(value).writeBytes(value).toArray();
             node.session().execute("ALTER TYPE ks.address ADD town text");
             for (int version = 3; version <= 5; version++) {
                 ClientState each = new ClientState("v" + version);
@@ -139,9 +144,39 @@ final class PreparedMetadataTest {
                 Request batch = new Request().reset(version, each);
                 assertThat(refuses(() -> writeInBatch(node, id, batch, value))).isTrue();
                 node.requests().prepare(insert, request, new ByteWriter());
-                assertThat(refuses(() -> write(node, id, request, value))).isFalse();
-                assertThat(refuses(() -> writeInBatch(node, id, batch, value))).isFalse();
+                assertThat(refuses(() -> write(node, id, request, whole))).isFalse();
+                assertThat(refuses(() -> writeInBatch(node, id, batch, whole))).isFalse();
             }
+        }
+    }
+
+    /// One thread of a driver encodes a request, another prepares the statement again, and the first one sends.
+    @Test
+    void aValueThatWasEncodedBeforeTheNewPrepareIsRefusedOnce() throws IOException {
+        String insert = "INSERT INTO ks.u (k, a) VALUES (1, ?)";
+        Clock clock = Clock.fixed(Instant.parse("2026-01-01T00:00:00Z"), ZoneOffset.UTC);
+        try (Helenus node = Helenus.embedded().dataDirectory(directory).clock(clock).start()) {
+            withTable(node);
+            node.session().execute("CREATE TYPE ks.address (street text)");
+            node.session().execute("CREATE TABLE ks.u (k int PRIMARY KEY, a frozen<address>)");
+            byte[] id = prepare(node, insert).id();
+            byte[] first = new ByteWriter().writeInt(1).writeByte('a').toArray();
+            byte[] second = new ByteWriter().writeInt(1).writeByte('b').toArray();
+            node.session().execute("ALTER TYPE ks.address ADD town text");
+            Request request = new Request().reset(4, client);
+            prepare(node, insert);
+
+            assertThat(refuses(() -> write(node, id, request, first))).isTrue();
+            assertThat(refuses(() -> writeInBatch(node, id, request, second, first))).isTrue();
+
+            prepare(node, insert);
+            byte[] third = new ByteWriter().writeInt(1).writeByte('c').toArray();
+            assertThat(refuses(() -> write(node, id, request, first)))
+                    .as("repeated by a driver that keeps the old definition")
+                    .isFalse();
+            assertThat(refuses(() -> writeInBatch(node, id, request, second, third)))
+                    .as("a batch is refused once, not once for each entry")
+                    .isFalse();
         }
     }
 
@@ -153,15 +188,19 @@ final class PreparedMetadataTest {
                         .execute(known(node, id), request, new ByteWriter(), true, new Nobody());
     }
 
-    private static void writeInBatch(Helenus node, byte[] id, Request request, byte[] value) {
-        BoundValues values = new BoundValues();
-        values.reset(value);
-        values.add(0, value.length);
+    private static void writeInBatch(Helenus node, byte[] id, Request request, byte[]... rows) {
+        List<BatchEntry> entries = new ArrayList<>();
+        for (byte[] value : rows) {
+            BoundValues values = new BoundValues();
+            values.reset(value);
+            values.add(0, value.length);
+            entries.add(new BatchEntry(null, known(node, id), values));
+        }
         var _ =
                 node.requests()
                         .batch(
                                 BatchKind.UNLOGGED,
-                                List.of(new BatchEntry(null, known(node, id), values)),
+                                entries,
                                 request,
                                 new ByteWriter(),
                                 true,
