@@ -1,8 +1,8 @@
 package io.helenus.engine.query;
 
-import java.util.zip.CRC32C;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /// The values bound to a statement's markers, as slices of one byte array: nothing is copied.

@@ -1,10 +1,10 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.query.stale.StaleValueGuard;
 import io.helenus.cql.CqlParser;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;
+import io.helenus.engine.query.stale.StaleValueGuard;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.sstable.model.ByteWriter;

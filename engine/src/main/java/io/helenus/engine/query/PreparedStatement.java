@@ -1,10 +1,10 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.prefetch.PrefetchTarget;
+import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.schema.Schema;
 import java.util.List;

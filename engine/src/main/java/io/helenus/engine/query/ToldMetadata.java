@@ -1,10 +1,8 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.engine.query.result.ResultMetadata;
+import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.engine.query.term.ColumnSpec;
-import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

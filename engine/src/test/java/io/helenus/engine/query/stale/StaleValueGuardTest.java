@@ -22,10 +22,14 @@ final class StaleValueGuardTest {
                     "ks", "p", List.of("a", "b"), List.of(NativeType.TEXT, NativeType.TEXT), true);
     private static final Map<String, CqlType> TYPES =
             Map.of(
-                    "pair", PAIR,
-                    "list", new ListType(PAIR, true),
-                    "map", new MapType(NativeType.TEXT, PAIR, true),
-                    "text", NativeType.TEXT);
+                    "pair",
+                    PAIR,
+                    "list",
+                    new ListType(PAIR, true),
+                    "map",
+                    new MapType(NativeType.TEXT, PAIR, true),
+                    "text",
+                    NativeType.TEXT);
 
     private final StaleValueGuard guard = new StaleValueGuard();
 

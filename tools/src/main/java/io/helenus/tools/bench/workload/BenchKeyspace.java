@@ -2,7 +2,9 @@ package io.helenus.tools.bench.workload;
 
 import com.datastax.oss.driver.api.core.CqlIdentifier;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.ResultSet;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.metadata.schema.KeyspaceMetadata;
 import java.time.Duration;
 import java.util.Map;
@@ -56,9 +58,14 @@ public final class BenchKeyspace {
         return session;
     }
 
-    /// Executes a schema statement. The driver waits for schema agreement.
+    /// Executes a schema statement, and waits until all nodes have its change.
     public void define(String cql) {
-        session.execute(SimpleStatement.newInstance(cql).setTimeout(DDL_TIMEOUT));
+        ResultSet result =
+                session.execute(SimpleStatement.newInstance(cql).setTimeout(DDL_TIMEOUT));
+        Node coordinator = result.getExecutionInfo().getCoordinator();
+        if (coordinator != null) {
+            SchemaPropagation.await(session, name, coordinator, DDL_TIMEOUT);
+        }
     }
 
     /// @param definition CQL that follows the table's name
