@@ -252,6 +252,7 @@ public final class LoggedBatchWriter {
 
         @Override
         public void settled(boolean isEnough) {
+            together.settled(isEnough);
             synchronized (this) {
                 isWritten &= isEnough;
                 if (--unsettled > 0 || !isWritten) {

@@ -23,9 +23,13 @@ import io.helenus.engine.counter.ReplicatedCounterWrites;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.hints.HintSender;
 import io.helenus.engine.hints.Hints;
+import io.helenus.engine.horizon.ChangeHold;
+import io.helenus.engine.horizon.ChangeOrder;
+import io.helenus.engine.horizon.StampedWrites;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.paxos.Ballots;
 import io.helenus.engine.paxos.ConditionalWrite;
+import io.helenus.engine.paxos.LwtHolds;
 import io.helenus.engine.paxos.PaxosAcceptor;
 import io.helenus.engine.paxos.PaxosRequest;
 import io.helenus.engine.paxos.PaxosRequests;
@@ -85,6 +89,7 @@ public final class Coordinator {
     private final CoordinatorEnvironment environment;
     private final ReplicaServer server;
     private final DurabilityBarrier barrier;
+    private final ChangeOrder changeOrder;
     private final PartitionRateLimiter rateLimiter;
 
     /// @param environment what it works with beside storage
@@ -149,6 +154,7 @@ public final class Coordinator {
                 batchlog,
                 batchIds);
         spreadWrites = new ReplicatedWrites(calls);
+        changeOrder = new ChangeOrder(storage, calls, environment);
         loggedBatches = new LoggedBatchWriter(calls, batchlog, replicas, batchIds, random);
         spreadCounters =
                 new ReplicatedCounterWrites(calls, counters, spreadWrites, environment.tables());
@@ -169,7 +175,10 @@ public final class Coordinator {
                         environment.timer(),
                         random,
                         environment.queued(),
+                        changeOrder,
                         new PaxosStatistics());
+        changeOrder.resolveWith(
+                ChangeHold.Kind.LWT, LwtHolds.resolver(paxos, environment.tables()));
         transactions = new Transactions(storage, environment, paxos);
         server =
                 new ReplicaServer(
@@ -192,6 +201,7 @@ public final class Coordinator {
         server.register(messenger);
         calls.connect(messenger);
         barrier.connect(messenger);
+        changeOrder.connect(messenger);
         rateLimiter.connect(messenger);
         ClockProbe.start(environment.clock(), replicas.peers(), messenger, environment.timer());
     }
@@ -242,6 +252,11 @@ public final class Coordinator {
         return environment.clock();
     }
 
+    /// The times and horizons of change feeds.
+    public ChangeOrder changeOrder() {
+        return changeOrder;
+    }
+
     public PartitionRateLimiter rateLimiter() {
         return rateLimiter;
     }
@@ -253,7 +268,7 @@ public final class Coordinator {
 
     /// Gives nodes what they lack.
     public ReplicaSync sync() {
-        return new ReplicaSync(calls, replicas, storage, barrier);
+        return new ReplicaSync(calls, replicas, storage, barrier, changeOrder);
     }
 
     /// Creates a writer for one bulk-loaded file. Unlike the coordinator, it blocks.
@@ -290,6 +305,9 @@ public final class Coordinator {
     /// @param end told if this returns false
     /// @return whether it is done
     public boolean write(ReplicatedTable table, ByteWriter mutation, WriteCompletion end) {
+        if (StampedWrites.needsStamp(table, mutation)) {
+            return write(new MutationBatch().add(table, mutation), end);
+        }
         end.with(failures);
         if (!table.replicas().areHereOnly()) {
             return spreadWrites.write(table, mutation, end);
@@ -312,6 +330,9 @@ public final class Coordinator {
     /// @return whether it is done
     public boolean write(MutationBatch batch, WriteCompletion end) {
         end.with(failures);
+        if (StampedWrites.needsStamp(batch)) {
+            return changeOrder.writes().write(batch, end, this::write);
+        }
         if (!batch.isHereOnly()) {
             return end.type() == WriteType.BATCH
                     ? loggedBatches.write(batch, end)
@@ -325,7 +346,11 @@ public final class Coordinator {
     /// @param end told if this returns false
     /// @return whether it is done
     public boolean writeDecided(MutationBatch batch, WriteCompletion end) {
-        return writeAlone(batch, true, end.with(failures));
+        end.with(failures);
+        if (StampedWrites.needsStamp(batch)) {
+            return changeOrder.writes().write(batch, end, this::writeDecided);
+        }
+        return writeAlone(batch, true, end);
     }
 
     /// Writes to keyspaces that have no other replica.

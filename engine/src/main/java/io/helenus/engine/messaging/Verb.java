@@ -56,6 +56,11 @@ public enum Verb {
     PARTITION_USAGE(80, false, Duration.ofSeconds(5)),
     /// Since version 4: what a node has admitted under quotas; one-way, see [io.helenus.engine.fairness].
     QUOTA_USAGE(85, false, Duration.ofSeconds(1)),
+    /// Since version 6: the change feed's clocks, horizon and holds; see [io.helenus.engine.horizon].
+    CHANGE_CLOCK(94, false, Duration.ofSeconds(10)),
+    CHANGE_DRAIN(95, false, Duration.ofSeconds(10)),
+    CHANGE_HOLD(96, false, Duration.ofSeconds(10)),
+    CHANGE_STATE(97, false, Duration.ofSeconds(10)),
     /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.archive].
     ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
 

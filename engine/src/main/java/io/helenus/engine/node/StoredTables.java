@@ -12,6 +12,7 @@ import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.schemaservice.TableLifecycle;
 import io.helenus.engine.storage.LogOrigin;
@@ -34,6 +35,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,14 +135,23 @@ final class StoredTables implements TableLifecycle {
     }
 
     @Override
-    public void createBatchlog(Schema schema) {
-        boolean hasViews =
-                schema.keyspaces().values().stream()
-                        .anyMatch(each ->
-                                each.tables().values().stream().anyMatch(TableSchema::isView));
-        if (hasViews) {
+    public void createNeeded(Schema schema) {
+        if (hasTable(schema, TableSchema::isView)) {
             createOwn(schema, List.of(SystemSchema.batches()));
         }
+        if (hasTable(schema, StoredTables::needsPaxosTable)) {
+            createOwn(schema, List.of(SystemSchema.paxos()));
+        }
+    }
+
+    private static boolean needsPaxosTable(TableSchema table) {
+        return table.changeLog() != null
+                || table.options().transactionalMode() != TransactionalMode.OFF;
+    }
+
+    private static boolean hasTable(Schema schema, Predicate<TableSchema> test) {
+        return schema.keyspaces().values().stream()
+                .anyMatch(keyspace -> keyspace.tables().values().stream().anyMatch(test));
     }
 
     @Override
@@ -333,7 +344,7 @@ final class StoredTables implements TableLifecycle {
                             "Table %s could not be opened".formatted(table), e);
                 }
             }
-            createBatchlog(after);
+            createNeeded(after);
             followBases(keyspace);
         }
     }

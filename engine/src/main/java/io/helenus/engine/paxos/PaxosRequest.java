@@ -9,8 +9,11 @@ import io.helenus.engine.coordinator.request.ClientErrors;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.coordinator.write.WriteRound;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.horizon.ChangeHold;
+import io.helenus.engine.horizon.StampedWrites;
 import io.helenus.engine.paxos.PaxosStatistics.Event;
 import io.helenus.engine.paxos.Proposer.Step;
 import io.helenus.engine.placement.KeyspaceReplicas;
@@ -21,7 +24,9 @@ import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +61,7 @@ public final class PaxosRequest {
     private final long endNanos;
     private int granted; // in the last round
     private int contentions;
+    private volatile @Nullable LwtHolds holds; // if the table has a change feed
     private @Nullable ReplicaReadMerger rows; // that came with the promises
 
     /// @param partition token, length and key
@@ -136,7 +142,15 @@ public final class PaxosRequest {
         if (change == null) {
             throw failure;
         }
+        endHolds(false);
         change.write().failed(failure);
+    }
+
+    private void endHolds(boolean isSettled) {
+        LwtHolds taken = holds;
+        if (taken != null) {
+            taken.end(isSettled);
+        }
     }
 
     private long nanosLeft() {
@@ -228,12 +242,33 @@ public final class PaxosRequest {
         }
         if (batch == null || batch.count() == 0) {
             take(proposer.leave());
-        } else if (batch.count() == 1) {
-            take(proposer.change(batch.mutation(0).toArray()));
-        } else {
+        } else if (batch.count() > 1) {
             throw new IllegalArgumentException(
                     "%d partitions are to be changed at once".formatted(batch.count()));
+        } else if (StampedWrites.needsStamp(batch)) {
+            hold(batch.copy());
+        } else {
+            take(proposer.change(batch.mutation(0).toArray()));
         }
+    }
+
+    /// Gives the mutation its change time. Another coordinator may commit it much later, so the time has to be held.
+    private void hold(MutationBatch batch) {
+        requireTime();
+        LwtHolds all = holds == null ? new LwtHolds() : holds;
+        holds = all;
+        CompletableFuture<ChangeHold> hold =
+                all.take(parts.changeOrder(), table, partition, level, nanosLeft());
+        steps.when(
+                hold::isDone,
+                () -> {
+                    if (hold.isCompletedExceptionally()) {
+                        throw failed(hold.exceptionNow() instanceof CqlException e ? e : timeout());
+                    }
+                    hold.resultNow().stamp(batch);
+                    take(proposer.change(batch.mutation(0).toArray()));
+                });
+        Callbacks.whenComplete(hold, (_, _) -> steps.wake());
     }
 
     /// Nobody waits for the votes on the end of the ballot. Whoever is asked next should know.
@@ -243,6 +278,7 @@ public final class PaxosRequest {
             ask(encode(ending), true, replicas.writes()).end();
         }
         if (change != null) {
+            endHolds(true);
             parts.statistics().add(Event.CONDITION_NOT_MET);
             change.write().ended(false);
         }
@@ -300,6 +336,7 @@ public final class PaxosRequest {
     private void finish() {
         parts.statistics().add(Event.UNFINISHED_COMMIT);
         write(
+                new Written(),
                 level.isLocal() ? ConsistencyLevel.LOCAL_QUORUM : ConsistencyLevel.QUORUM,
                 failure -> {
                     if (failure != null) {
@@ -323,6 +360,7 @@ public final class PaxosRequest {
     private void commit() {
         parts.statistics().add(Event.APPLIED);
         write(
+                holds == null ? new Written() : new WrittenWithHolds(),
                 change().commit(),
                 failure -> {
                     if (failure != null) {
@@ -335,11 +373,11 @@ public final class PaxosRequest {
     }
 
     /// @param then the next step; gets why too few replicas have it, or null
-    private void write(ConsistencyLevel consistency, Consumer<@Nullable CqlException> then) {
+    private void write(
+            Written written, ConsistencyLevel consistency, Consumer<@Nullable CqlException> then) {
         byte[] payload =
                 PaxosCommit.payload(
                         new PaxosKey(table.id(), partition), table, proposer.proposal());
-        Written written = new Written();
         steps.when(written::isOver, () -> then.accept(written.failure));
         WriteRound round;
         try {
@@ -363,7 +401,24 @@ public final class PaxosRequest {
         round.begin();
     }
 
-    private final class Written implements WriteRound.Listener {
+    /// Releases the holds if a quorum has the commit, whatever the client's consistency level is.
+    private final class WrittenWithHolds extends Written {
+        private final AtomicInteger acknowledgements = new AtomicInteger();
+
+        @Override
+        public void acknowledgedBy(ReplicaNode replica) {
+            if (level.counts(replica)) {
+                acknowledgements.incrementAndGet();
+            }
+        }
+
+        @Override
+        public void settled(boolean isEnough) {
+            endHolds(acknowledgements.get() >= required);
+        }
+    }
+
+    private class Written implements WriteRound.Listener {
         private volatile boolean isOver;
         private volatile @Nullable CqlException failure;
 

@@ -3,6 +3,7 @@ package io.helenus.engine.paxos;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.sstable.model.BlockNotCachedException;
 import java.util.concurrent.Executor;
@@ -22,6 +23,7 @@ public record PaxosRequests(
         Timer timer,
         RandomGenerator random,
         Executor threads,
+        ChangeOrder changeOrder,
         PaxosStatistics statistics) {
     /// Has a quorum have all that was decided on the partitions of a command, so that a read of a quorum sees it. A
     /// scan sees what a quorum has, as in Cassandra.

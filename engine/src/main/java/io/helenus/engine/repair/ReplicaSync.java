@@ -5,6 +5,8 @@ import io.helenus.engine.coordinator.read.RepairRound;
 import io.helenus.engine.coordinator.read.ReplicaDiff;
 import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.paxos.PaxosStateRow;
 import io.helenus.engine.placement.ClusterReplicas;
 import io.helenus.engine.placement.ReplicaNode;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,16 +72,19 @@ public final class ReplicaSync {
     private final ClusterReplicas replicas;
     private final StorageEngine storage;
     private final DurabilityBarrier barrier;
+    private final ChangeOrder changeOrder;
 
     public ReplicaSync(
             ReplicaClient calls,
             ClusterReplicas replicas,
             StorageEngine storage,
-            DurabilityBarrier barrier) {
+            DurabilityBarrier barrier,
+            ChangeOrder changeOrder) {
         this.calls = calls;
         this.replicas = replicas;
         this.storage = storage;
         this.barrier = barrier;
+        this.changeOrder = changeOrder;
     }
 
     /// Starts a transfer whose result is to survive a power loss.
@@ -121,6 +127,23 @@ public final class ReplicaSync {
             Pace pace)
             throws ReplicaSyncException {
         copy(PaxosStateRow.table(), ranges, nodes, new PaxosStateFilter(tables, pending), pace);
+    }
+
+    /// Copies the change feed clocks and holds of some nodes to this one, durably. Call this before [#copyRows], so that
+    /// the rows include the changes of every hold that was released before.
+    public void copyFeedState(Set<UUID> sources) throws ReplicaSyncException {
+        for (ReplicaNode source : live(sources)) {
+            CompletableFuture<Void> copied = changeOrder.inherit(source).toCompletableFuture();
+            BlockingWaiter waiter = new BlockingWaiter();
+            Callbacks.whenComplete(copied, (_, _) -> waiter.wake());
+            waiter.await(copied::isDone);
+            if (copied.isCompletedExceptionally()) {
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE,
+                        "The change feed state of %s was not copied: %s"
+                                .formatted(source, copied.exceptionNow().getMessage()));
+            }
+        }
     }
 
     private void copy(UUID table, List<TokenRange> ranges, Nodes nodes, Filter filter, Pace pace)

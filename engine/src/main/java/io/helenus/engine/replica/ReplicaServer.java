@@ -161,7 +161,7 @@ public final class ReplicaServer {
         switch (request.verb()) {
             case READ -> read(request);
             case READ_DIGEST -> digest(request);
-            case WRITE -> writes.apply(request.bytes(), request);
+            case WRITE -> writes.apply(request.bytes(), request.origin(), request);
             case COUNTER -> protocols.counter().accept(request);
             case PAXOS -> protocols.paxos().accept(request);
             case BATCH_LOG -> protocols.batchlog().accept(request);

@@ -29,6 +29,7 @@ public final class ReplicaWriter {
     private final ViewMaintenance views;
     private final ReplicaAdmission admission;
     private final long timeoutNanos;
+    private volatile ChangeFence fence = ChangeFence.NONE;
 
     /// @param timeoutNanos of writes that bring no deadline
     public ReplicaWriter(
@@ -42,11 +43,16 @@ public final class ReplicaWriter {
         this.timeoutNanos = timeoutNanos;
     }
 
+    /// Called once, before the first write.
+    public void fenceWith(ChangeFence changes) {
+        fence = changes;
+    }
+
     /// Admits a payload and applies it.
     ///
     /// @param callback always called, perhaps within this call
     public void admit(byte[] payload, WriteOrigin origin, WriteCallback callback) {
-        admit(origin, payload.length, task -> apply(payload, task), callback);
+        admit(origin, payload.length, task -> apply(payload, origin, task), callback);
     }
 
     /// Admits a batchlog entry and applies it.
@@ -80,7 +86,7 @@ public final class ReplicaWriter {
     /// Applies the payload of a [ReplicaTask] that has been admitted.
     ///
     /// @param task always called, perhaps within this call
-    public void apply(byte[] payload, WriteCallback task) {
+    public void apply(byte[] payload, WriteOrigin origin, WriteCallback task) {
         WriteBatch batch;
         try {
             batch = WritePayload.read(payload, false, this::table);
@@ -91,7 +97,10 @@ public final class ReplicaWriter {
         if (batch.count() == 0) {
             task.applied(); // it came too late
         } else {
-            begin(batch, WritePayload.isForced(payload), task);
+            boolean isForced = WritePayload.isForced(payload);
+            // Paxos commits are forced, and their holds protect their changes instead of the fence.
+            boolean isFenced = origin == WriteOrigin.CLIENT && !isForced;
+            begin(batch, isForced, fence.guard(batch, isFenced, task));
         }
     }
 

@@ -136,7 +136,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         if (metadata.hasOthers() || current().hasTransactionalTables()) {
             tables.createOwn(current());
         } else {
-            tables.createBatchlog(current());
+            tables.createNeeded(current());
         }
     }
 

@@ -21,8 +21,9 @@ public interface TableLifecycle {
     /// Creates the tables of `system_traces`.
     void createTraces(Schema schema);
 
-    /// Creates the batchlog if the schema has a materialized view: long base table writes use it.
-    void createBatchlog(Schema schema);
+    /// Creates the system tables that even a single node needs for this schema: the batchlog for materialized views, and
+    /// `system.paxos` for transactions and change feeds.
+    void createNeeded(Schema schema);
 
     /// Whether the table is open. Any thread.
     boolean has(TableSchema table);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -156,6 +157,7 @@ public final class RangeFetch implements AutoCloseable {
         for (Part part : parts) { // first, so that the rows include every commit that it refers to
             fetchPaxosState(part);
         }
+        transfers.sync().copyFeedState(feedSources(parts));
         fetchTables(tableFetches(parts));
         session.makeDurable();
         boolean hasViews =
@@ -165,6 +167,17 @@ public final class RangeFetch implements AutoCloseable {
         if (hasViews && transfer.partitions() > 0) {
             session.makeViewUpdatesDurable();
         }
+    }
+
+    private static Set<UUID> feedSources(List<Part> parts) {
+        Set<UUID> sources = new LinkedHashSet<>();
+        for (Part part : parts) {
+            if (part.keyspace().tables().values().stream()
+                    .anyMatch(table -> table.changeLog() != null)) {
+                sources.addAll(part.from());
+            }
+        }
+        return sources;
     }
 
     private void fetchPaxosState(Part part) throws ReplicaSyncException {

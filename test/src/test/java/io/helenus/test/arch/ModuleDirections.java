@@ -96,6 +96,7 @@ abstract class ModuleDirections {
                                 "coordinator.write",
                                 "coordinator.read",
                                 "capture",
+                                "horizon",
                                 "ratelimit",
                                 "hints",
                                 "batchlog",

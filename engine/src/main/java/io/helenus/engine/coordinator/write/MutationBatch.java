@@ -36,6 +36,19 @@ public final class MutationBatch {
         }
     }
 
+    /// The same with bytes of its own.
+    public MutationBatch copy() {
+        MutationBatch copy = new MutationBatch();
+        for (int i = 0; i < tables.size(); i++) {
+            ByteWriter mutation = mutations.get(i);
+            copy.add(
+                    tables.get(i),
+                    new ByteWriter(mutation.length())
+                            .writeBytes(mutation.array(), 0, mutation.length()));
+        }
+        return copy;
+    }
+
     public int count() {
         return writes.count();
     }

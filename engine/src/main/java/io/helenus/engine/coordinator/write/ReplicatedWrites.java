@@ -69,10 +69,23 @@ public final class ReplicatedWrites {
         private int left; // guarded by this, as the rest
         private @Nullable CqlException failure;
         private boolean isLater;
+        private int unsettled;
 
         public Together(int rounds, WriteCompletion end) {
             left = rounds;
+            unsettled = rounds;
             this.end = end;
+            end.replicating();
+        }
+
+        @Override
+        public void settled(boolean isEnough) {
+            synchronized (this) {
+                if (--unsettled > 0) {
+                    return;
+                }
+            }
+            end.settled();
         }
 
         @Override

@@ -61,6 +61,12 @@ public abstract class WriteCompletion implements WriteCallback {
         return type;
     }
 
+    /// The write is about to be sent to replicas. If it succeeds, [#settled] follows.
+    public void replicating() {}
+
+    /// Every replica has acknowledged or missed the write, perhaps within the call that began it.
+    public void settled() {}
+
     /// As many replicas have it as the client wants.
     protected abstract void written();
 

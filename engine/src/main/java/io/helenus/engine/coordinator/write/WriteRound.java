@@ -42,6 +42,9 @@ public final class WriteRound implements ResponseHandler {
 
         void failed(CqlException failure);
 
+        /// A replica has acknowledged the write, whether the consistency level counts it or not.
+        default void acknowledgedBy(ReplicaNode replica) {}
+
         /// After that, though perhaps before the thread that tells it has done so: every replica has taken it, or it is
         /// kept for those that have not as far as it can be.
         ///
@@ -228,7 +231,7 @@ public final class WriteRound implements ResponseHandler {
 
         @Override
         public void start() {
-            calls.localWrites().apply(payload, this);
+            calls.localWrites().apply(payload, origin, this);
         }
 
         @Override
@@ -362,6 +365,7 @@ public final class WriteRound implements ResponseHandler {
     }
 
     private void taken(ReplicaNode node) {
+        listener.acknowledgedBy(node);
         boolean isDone;
         boolean isLast;
         synchronized (this) {

@@ -54,7 +54,7 @@ record Answer(List<long[]> rows, List<byte[][]> values, byte @Nullable [] next) 
         return switch (value.length) {
             case 1 -> value[0];
             case Integer.BYTES -> ByteBuffer.wrap(value).getInt();
-            default -> ByteBuffer.wrap(value).getLong();
+            default -> value.length < Long.BYTES ? NULL : ByteBuffer.wrap(value).getLong();
         };
     }
 

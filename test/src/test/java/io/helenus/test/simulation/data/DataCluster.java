@@ -40,6 +40,8 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The nodes of a scenario, what all of them know, and the network between them.
@@ -69,6 +71,8 @@ public final class DataCluster {
     private int placesLeft; // for nodes that come later
     private boolean hasLostRows;
     private double brokenConnections;
+    private Predicate<Message> breaking = _ -> false;
+    private ToLongFunction<Message> delays = _ -> 0;
     private double lostWrites;
     private int messageBytesMax = Integer.MAX_VALUE;
     private int requests;
@@ -451,8 +455,23 @@ public final class DataCluster {
                 && (message.verb() == Verb.READ || message.verb() == Verb.PAXOS);
     }
 
-    boolean breaksConnection() {
-        return brokenConnections > 0 && simulation.happens(brokenConnections);
+    /// Chooses further messages whose sender is told that the connection broke.
+    public void breakConnections(Predicate<Message> chosen) {
+        breaking = chosen;
+    }
+
+    boolean breaksConnection(Message message) {
+        return brokenConnections > 0 && simulation.happens(brokenConnections)
+                || breaking.test(message);
+    }
+
+    /// Sets by how many nanoseconds each message is delayed beyond the network's latency.
+    public void setDelays(ToLongFunction<Message> nanos) {
+        delays = nanos;
+    }
+
+    long delayNanos(Message message) {
+        return delays.applyAsLong(message);
     }
 
     /// Whether all run and see each other.

@@ -66,18 +66,21 @@ final class SimulatedTransport implements MessageTransport {
         if (cluster.loses(message)) {
             return;
         }
-        cluster.network.send(
-                process.node.index,
-                target.index,
-                bytes,
+        Runnable delivery =
                 () -> {
                     NodeProcess there = target.process();
                     if (there != null) {
                         there.receive(self(), message, bytes, deadline);
                     }
-                });
+                };
+        long delay = cluster.delayNanos(message);
+        cluster.network.send(
+                process.node.index,
+                target.index,
+                bytes,
+                delay == 0 ? delivery : () -> cluster.simulation.after(delay, delivery));
         cluster.sent(process.node, target, message);
-        if (cluster.breaksConnection()) { // it may have arrived all the same
+        if (cluster.breaksConnection(message)) { // it may have arrived all the same
             drop(to, message, DropReason.CONNECTION_LOST);
         }
     }
