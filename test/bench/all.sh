@@ -18,7 +18,7 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 
 # Name, minutes and command. PEER and RESULTS stand for directories.
 tables='
-target-single       14  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,uncached --warmup 6 --max-warmup 35 --seconds 10 --flushes 1 --tail-seconds 45 --peer PEER --results RESULTS
+target-single       19  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,uncached --warmup 6 --max-warmup 35 --seconds 10 --flushes 1 --tail-seconds 45 --peer PEER --results RESULTS
 target-projection    2  projection.py --rounds 15
 target-first-minute  3  first-minute.sh --results RESULTS
 target-replicated    6  replicated.sh --rate 0 --warmup 5 --max-warmup 25 --seconds 6 --peer PEER --results RESULTS
@@ -42,6 +42,7 @@ bulk-replicas        6  bulk-replicas.py
 repair-bootstrap    12  repair-bootstrap.sh PEER
 repair               8  repair.py
 repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/s
+floor                1  floor.sh
 start                1  ../../.ci/measure-start 2
 parser               2  jmh.sh Pars
 ten-million          3  ten-million.sh

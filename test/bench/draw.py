@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Draws server-cpu.svg from the tables of README.md beside it: draw.py [--check]
 
-Every table whose columns begin with "operation | Helenus | Cassandra, default" gives its rows. With --check
-nothing is written; it ends with 1 if the picture is not that of the tables."""
+It uses the table that has both of Cassandra's configurations, and shows the cheaper one. With --check
+nothing is written; the exit code is 1 if the picture does not match the table."""
 
 import html
 import pathlib
@@ -10,13 +10,17 @@ import sys
 
 HERE = pathlib.Path(__file__).parent
 PICTURE = HERE / "server-cpu.svg"
-HEADER = ["operation", "Helenus", "Cassandra, default"]
+HEADER = ["operation", "Helenus", "Cassandra, default", "ratio", "Cassandra, latest"]
 OURS, THEIRS, TEXT = "#1f6feb", "#8c959f", "#1f2328"
-WIDTH, LEFT, RIGHT, TOP, ROW, BAR = 880, 240, 70, 64, 46, 15
+WIDTH, LEFT, RIGHT, TOP, ROW, BAR = 880, 270, 70, 64, 46, 15
 
 
 def cells(line: str) -> list[str]:
     return [cell.strip() for cell in line.strip().strip("|").split("|")]
+
+
+def micros(cell: str) -> float:
+    return float(cell.split()[0])
 
 
 def operations(text: str) -> list[tuple[str, float, float]]:
@@ -25,12 +29,11 @@ def operations(text: str) -> list[tuple[str, float, float]]:
     for line in text.splitlines():
         if not line.startswith("|"):
             inside = False
-        elif cells(line)[:3] == HEADER:
+        elif cells(line)[:5] == HEADER:
             inside = True
         elif inside and not line.startswith("|--"):
-            name, ours, theirs = cells(line)[:3]
-            if all(name != other for other, _, _ in found):
-                found.append((name, float(ours.split()[0]), float(theirs.split()[0])))
+            name, ours, default, _, latest = cells(line)[:5]
+            found.append((name, micros(ours), min(micros(default), micros(latest))))
     return found
 
 
@@ -56,7 +59,7 @@ def picture(rows: list[tuple[str, float, float]]) -> str:
         f'<rect x="16" y="40" width="12" height="12" fill="{OURS}"/>',
         text(34, 51, "Helenus", ' font-size="12"'),
         f'<rect x="100" y="40" width="12" height="12" fill="{THEIRS}"/>',
-        text(118, 51, "Apache Cassandra 5.0.6, default settings", ' font-size="12"'),
+        text(118, 51, "Apache Cassandra 5.0.6, the cheaper of two configurations", ' font-size="12"'),
     ]
     for at, (name, ours, theirs) in enumerate(rows):
         y = TOP + at * ROW + 6

@@ -10,6 +10,7 @@
 /// |                                           |                   | of several sizes                    |
 /// | [io.helenus.test.bench.PairedCost] | `authentication.sh`, `checkouts.sh` | CPU per request of two nodes, side by side |
 /// | [io.helenus.test.bench.GreedyClients]     | `neighbours.sh`   | asks for too much, beside others    |
+/// | [io.helenus.test.bench.HardwareFloor] | `floor.sh` | cache misses and system calls, without a server |
 ///
 /// None is a test. Each has the process to itself, so they take threads and
 /// clocks as they like.
