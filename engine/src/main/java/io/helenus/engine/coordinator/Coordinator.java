@@ -47,6 +47,7 @@ import io.helenus.engine.replica.ReplicaAdmission;
 import io.helenus.engine.replica.ReplicaReader;
 import io.helenus.engine.replica.ReplicaServer;
 import io.helenus.engine.replica.ReplicaWriter;
+import io.helenus.engine.siblings.write.SiblingWrites;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageFullException;
@@ -81,6 +82,7 @@ public final class Coordinator {
     private final ReplicaClient calls;
     private final ReplicatedWrites spreadWrites;
     private final ReplicatedCounterWrites spreadCounters;
+    private final SiblingWrites siblings;
     private final PaxosRequests paxos;
     private final Transactions transactions;
     private final HintSender hintSender;
@@ -158,6 +160,7 @@ public final class Coordinator {
         loggedBatches = new LoggedBatchWriter(calls, batchlog, replicas, batchIds, random);
         spreadCounters =
                 new ReplicatedCounterWrites(calls, counters, spreadWrites, environment.tables());
+        siblings = new SiblingWrites(storage, environment, calls, this::write);
         PaxosAcceptor ballots =
                 new PaxosAcceptor(
                         storage,
@@ -188,6 +191,7 @@ public final class Coordinator {
                         ranges,
                         new ReplicaServer.Protocols(
                                 spreadCounters::serve,
+                                siblings::serve,
                                 request -> ballots.ask(request.bytes(), request),
                                 request -> batchlog.take(request.bytes(), request)),
                         environment.missed(),
@@ -255,6 +259,11 @@ public final class Coordinator {
     /// The times and horizons of change feeds.
     public ChangeOrder changeOrder() {
         return changeOrder;
+    }
+
+    /// Writes new versions to tables with siblings.
+    public SiblingWrites siblings() {
+        return siblings;
     }
 
     public PartitionRateLimiter rateLimiter() {

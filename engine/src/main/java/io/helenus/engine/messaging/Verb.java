@@ -64,6 +64,9 @@ public enum Verb {
     /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.archive].
     ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
 
+    /// Since version 6: a replica assigns the dot of a write; see [io.helenus.engine.siblings.write].
+    SIBLING_LEAD(108, false, Duration.ofSeconds(10)),
+
     /// A request of [io.helenus.engine.topology].
     FETCH_ROWS(20, false, Duration.ofSeconds(10));
 

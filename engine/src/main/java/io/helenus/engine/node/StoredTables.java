@@ -285,7 +285,8 @@ final class StoredTables implements TableLifecycle {
                         options.autoSnapshot() && table.options().allowAutoSnapshot(),
                         options.autoSnapshotTimeToLive(),
                         table.options().incrementalBackups()),
-                ColumnIndex.stored(table));
+                ColumnIndex.stored(table),
+                table.keepsSiblings());
     }
 
     @Override

@@ -28,6 +28,7 @@ import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.UserFunctions;
 import io.helenus.engine.query.plan.ModificationAnalyzer;
 import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.plan.SiblingRules;
 import io.helenus.engine.query.restore.RestoreStatement;
 import io.helenus.engine.query.select.Applied;
 import io.helenus.engine.query.select.SelectAnalyzer;
@@ -319,9 +320,6 @@ final class StatementBinder {
             throw new CqlException(
                     ErrorCode.UNAUTHORIZED, table.keyspace() + " keyspace is not user-modifiable.");
         }
-        if (modification.using().context() != null) {
-            throw CqlException.invalid("USING CONTEXT is not supported");
-        }
         ModificationPlan plan = new ModificationAnalyzer(table, binder).analyze(modification);
         if (table.isView()) {
             throw CqlException.invalid("Cannot directly modify a materialized view");
@@ -368,6 +366,7 @@ final class StatementBinder {
             TableSchema table = table(modification.table());
             TermBinder binder = binder(table, markers);
             Statement.Write write = write(modification, table, binder);
+            SiblingRules.checkInBatch(write.plan());
             callsUsers |= binder.functions().callsUsers();
             if (using.timestamp() != null && write.plan().setsTimestamp()) {
                 throw CqlException.invalid(

@@ -12,6 +12,8 @@ import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.plan.SiblingMutation;
+import io.helenus.engine.query.plan.SiblingRules;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.ratelimit.PartitionAdmission;
 import io.helenus.engine.replica.PartitionLocks.Turn;
@@ -85,6 +87,9 @@ final class Writing {
             request.guardrails.writeAt(request.consistency);
         }
         requireReplicas(write, request);
+        if (plan.table().keepsSiblings()) {
+            return writeSibling(worker, bound, write, request, values, body, later);
+        }
         long timestamp =
                 request.defaultTimestamp != Request.NO_TIMESTAMP
                         ? request.defaultTimestamp
@@ -120,6 +125,37 @@ final class Writing {
         if (!isDone) {
             return Outcome.LATER;
         }
+        body.writeBytes(VOID);
+        request.elapsedMicros = meter.write(worker.slot, table, bound, request.client, begun);
+        return Outcome.DONE;
+    }
+
+    /// To one row of a table with siblings. The request's timestamp is not used.
+    private Outcome writeSibling(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Write write,
+            Request request,
+            BoundValues values,
+            ByteWriter body,
+            Completion later) {
+        ReplicatedTable table = write.table();
+        long begun = wallMicros.getAsLong();
+        long now = worker.startEvaluation(request, values, begun);
+        long epoch = bound.schema().epoch();
+        SiblingMutation.encode(
+                write.plan(), worker.workspace, epoch, now, worker.times, worker.mutation);
+        admission.admitWrite(table, worker.workspace.partitionKey, begun);
+        meter.sample(table, worker.workspace.partitionKey, worker.mutationBytes.length());
+        OneWaiting end = new OneWaiting(later, request, WriteType.SIMPLE, bound, table, begun);
+        boolean isDone =
+                write.plan().deletesRows()
+                        ? coordinator.write(table, worker.mutationBytes, end)
+                        : coordinator.siblings().write(table, worker.mutationBytes, end::warn, end);
+        if (!isDone) {
+            return Outcome.LATER;
+        }
+        end.addedWarnings().forEach(request::warn);
         body.writeBytes(VOID);
         request.elapsedMicros = meter.write(worker.slot, table, bound, request.client, begun);
         return Outcome.DONE;
@@ -211,6 +247,7 @@ final class Writing {
         }
         boolean isDependent = false;
         for (Part part : parts) {
+            SiblingRules.checkInBatch(part.write().plan());
             isDependent |= part.isDependent();
             if (!ioAllowed && part.write().readsFirst()) {
                 return Outcome.NEEDS_IO;

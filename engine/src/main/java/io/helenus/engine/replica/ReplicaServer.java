@@ -43,6 +43,7 @@ public final class ReplicaServer {
                     Verb.READ_DIGEST,
                     Verb.WRITE,
                     Verb.COUNTER,
+                    Verb.SIBLING_LEAD,
                     Verb.PAXOS,
                     Verb.BATCH_LOG,
                     Verb.KEEP,
@@ -52,6 +53,7 @@ public final class ReplicaServer {
     /// Handlers of the protocols that are built on top of a replica. Each gets requests that have been admitted.
     public record Protocols(
             Consumer<ReplicaRequest> counter,
+            Consumer<ReplicaRequest> siblings,
             Consumer<ReplicaRequest> paxos,
             Consumer<ReplicaRequest> batchlog) {}
 
@@ -163,6 +165,7 @@ public final class ReplicaServer {
             case READ_DIGEST -> digest(request);
             case WRITE -> writes.apply(request.bytes(), request.origin(), request);
             case COUNTER -> protocols.counter().accept(request);
+            case SIBLING_LEAD -> protocols.siblings().accept(request);
             case PAXOS -> protocols.paxos().accept(request);
             case BATCH_LOG -> protocols.batchlog().accept(request);
             case KEEP -> keep(request);

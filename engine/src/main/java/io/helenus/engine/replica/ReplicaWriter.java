@@ -104,6 +104,14 @@ public final class ReplicaWriter {
         }
     }
 
+    /// Applies a write of a [ReplicaTask] that has been admitted.
+    ///
+    /// @param batch whose bytes nobody changes any more
+    /// @param task always called, perhaps within this call
+    public void apply(WriteBatch batch, WriteCallback task) {
+        begin(batch, false, task);
+    }
+
     private void begin(WriteBatch batch, boolean isForced, WriteCallback callback) {
         if (storage.mayWrite()) {
             writeNow(batch, isForced, callback);

@@ -147,6 +147,30 @@ final class RestoreTableTest {
     }
 
     @Test
+    void siblingsAreRestoredAndCanBeMerged() {
+        String insert = "INSERT INTO ks.%s (k, v) VALUES (1, %d) USING CONTEXT %s";
+        run(
+                "CREATE TABLE ks.a (k int PRIMARY KEY, v int) WITH conflict_resolution = 'siblings'",
+                insert.formatted("a", 1, null),
+                insert.formatted("a", 2, null));
+        Instant moment = clock.tick();
+        clock.tick();
+        run(insert.formatted("a", 3, context("a")));
+        clock.tick();
+        restore("b", at("ks.a", moment));
+        assertThat(rows("SELECT v FROM ks.b")).containsExactly("{v: 1}", "{v: 2}");
+        assertRefused(insert.formatted("b", 4, context("a")), "another row or table");
+        run(insert.formatted("b", 4, context("b")));
+        assertThat(rows("SELECT v FROM ks.b")).containsExactly("{v: 4}");
+    }
+
+    private String context(String table) {
+        return rows("SELECT context() FROM ks." + table)
+                .getFirst()
+                .replaceAll(".*(0x[0-9a-f]+).*", "$1");
+    }
+
+    @Test
     void aNewClusterRestoresFromTheLocationAlone() throws IOException {
         for (int i = 0; i < 10; i++) { // so that the old cluster's schema epoch is the higher one
             run("ALTER TABLE ks.t WITH comment = '%d'".formatted(i));

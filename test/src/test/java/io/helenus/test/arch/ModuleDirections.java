@@ -82,6 +82,7 @@ abstract class ModuleDirections {
                         "engine.metadatalog",
                         "engine.metrics",
                         "engine.schema",
+                        "engine.siblings",
                         "engine.storage",
                         "engine.tracing",
                         "engine.types",
@@ -101,6 +102,7 @@ abstract class ModuleDirections {
                                 "hints",
                                 "batchlog",
                                 "counter",
+                                "siblings.write",
                                 "paxos",
                                 "repair",
                                 "view.update",
@@ -169,6 +171,12 @@ abstract class ModuleDirections {
                         "engine.storage"),
                 Layer.of(
                         "engine.changelog", "gossip", "sstable", "engine.schema", "engine.storage"),
+                Layer.of(
+                        "engine.siblings",
+                        "gossip",
+                        "sstable",
+                        "engine.error",
+                        "engine.storage.mutation"),
                 Layer.of("engine.compaction", "commitlog", "sstable", "engine.storage"),
                 Layer.of(
                         "engine.view",
@@ -219,6 +227,8 @@ abstract class ModuleDirections {
                         "engine.ratelimit",
                         "engine.replica",
                         "engine.replica.protocol",
+                        "engine.siblings",
+                        "engine.siblings.write",
                         "engine.view.update",
                         "engine.tracing"),
                 Layer.of(

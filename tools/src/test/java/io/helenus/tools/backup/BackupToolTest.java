@@ -116,6 +116,18 @@ final class BackupToolTest {
     }
 
     @Test
+    void siblingsAreRestored() throws IOException {
+        String insert = "INSERT INTO shop.carts (id, item) VALUES (1, 'lamp');";
+        String table =
+                "CREATE TABLE shop.carts (id int PRIMARY KEY, item text) WITH conflict_resolution = 'siblings';";
+        var _ = source(KEYSPACE + table + insert + insert).run(0, "create --name first");
+        BackupNode target = start();
+        var _ = target.run(0, "restore --name first" + from());
+        target.execute(insert);
+        assertThat(target.rows("SELECT item, context() FROM shop.carts")).hasSize(3);
+    }
+
+    @Test
     void aBackupOfFormatOneIsRestored() throws Exception {
         Path golden = Path.of(Objects.requireNonNull(getClass().getResource("format-1")).toURI());
         assertThat(BackupNode.tool(0, "verify --name first --from file://" + golden))

@@ -289,6 +289,17 @@ public final class ReplicaClient {
                 handler);
     }
 
+    /// Has a replica assign the dot of a write to a table with siblings.
+    public void leadSibling(ReplicaNode leader, ByteWriter payload, ResponseHandler handler) {
+        request(
+                leader.endpoint(),
+                Verb.SIBLING_LEAD,
+                MessagingVersion.V6,
+                ByteBuffer.wrap(payload.array(), 0, payload.length()),
+                timeouts.write().toNanos(),
+                handler);
+    }
+
     /// Asks for a promise or a vote.
     ///
     /// @param payload see [io.helenus.engine.paxos.PaxosMessage]

@@ -3,6 +3,7 @@ package io.helenus.engine.coordinator.write;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
@@ -50,6 +51,23 @@ public final class ReplicatedWrites {
             group.add(tables.get(i), resolved.array(i), resolved.offset(i), resolved.length(i));
         }
         return write(List.of(group), end);
+    }
+
+    /// Replicates a mutation that one replica has already stored.
+    ///
+    /// @param leader that replica; null to write to all
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean writeToOthers(
+            @Nullable ReplicaNode leader,
+            ReplicatedTable table,
+            ByteWriter mutation,
+            WriteCompletion end) {
+        WriteGroup group = new WriteGroup(table.replicas(), WriteGroup.replicas(table, mutation));
+        group.add(table, mutation);
+        Together together = new Together(1, end);
+        group.round(calls, end.consistency(), end.type(), 0, together).beginAfter(leader);
+        return together.isDone();
     }
 
     private boolean write(List<WriteGroup> groups, WriteCompletion end) {

@@ -77,6 +77,7 @@ public final class WriteRound implements ResponseHandler {
     private boolean isWritten;
     private boolean isHintLost;
     private WriteOrigin origin = WriteOrigin.CLIENT; // set before it begins
+    private @Nullable ReplicaNode leader; // likewise
 
     /// @param payload see [io.helenus.engine.replica.protocol.WritePayload]
     /// @param graceSeconds of its tables, the shortest
@@ -127,6 +128,12 @@ public final class WriteRound implements ResponseHandler {
         begin();
     }
 
+    /// Begins it as a write that one node has already stored, which counts if it is still a replica.
+    void beginAfter(@Nullable ReplicaNode storedBy) {
+        leader = storedBy;
+        begin();
+    }
+
     /// Sends it. Others first: they need longer. But a count goes on from what this node has of it, so that has to be
     /// here, and to stay, before anybody else sees it.
     public void begin() {
@@ -159,7 +166,7 @@ public final class WriteRound implements ResponseHandler {
 
     private @Nullable ReplicaNode self() {
         for (int i = 0; i < replicas.writes(); i++) {
-            if (replicas.write(i).isSelf()) {
+            if (replicas.write(i).isSelf() && !replicas.write(i).equals(leader)) {
                 return replicas.write(i);
             }
         }
@@ -171,6 +178,10 @@ public final class WriteRound implements ResponseHandler {
         Map<String, List<Endpoint>> faraway = null;
         for (int i = 0; i < replicas.writes(); i++) {
             ReplicaNode node = replicas.write(i);
+            if (node.equals(leader)) {
+                taken(node);
+                continue;
+            }
             if (node.isSelf()) {
                 continue;
             }

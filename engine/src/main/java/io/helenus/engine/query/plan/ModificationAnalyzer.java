@@ -45,12 +45,15 @@ public final class ModificationAnalyzer {
                     "Cannot modify table %s: it is a virtual table".formatted(table));
         }
         CounterRules.checkKind(table, statement);
-        return switch (statement) {
-            case Modification.Insert insert -> insert(insert);
-            case Modification.InsertJson insert -> insertJson(insert);
-            case Modification.Update update -> update(update);
-            case Modification.Delete delete -> delete(delete);
-        };
+        ModificationPlan plan =
+                switch (statement) {
+                    case Modification.Insert insert -> insert(insert);
+                    case Modification.InsertJson insert -> insertJson(insert);
+                    case Modification.Update update -> update(update);
+                    case Modification.Delete delete -> delete(delete);
+                };
+        SiblingRules.check(statement, plan);
+        return plan;
     }
 
     private void checkTimestamp(@Nullable IfClause condition, Using using) {
@@ -84,6 +87,12 @@ public final class ModificationAnalyzer {
         return using.ttl() == null
                 ? null
                 : binder.bind(using.ttl(), spec("[ttl]", ModificationPlan.TTL_TYPE));
+    }
+
+    private @Nullable ValueTerm context(Using using) {
+        return using.context() == null
+                ? null
+                : binder.bind(using.context(), spec("[context]", NativeType.BLOB));
     }
 
     private ColumnSpec spec(String name, CqlType type) {
@@ -137,6 +146,7 @@ public final class ModificationAnalyzer {
                 !staticOnly,
                 timestamp(insert.using()),
                 ttl(insert.using()),
+                context(insert.using()),
                 condition);
     }
 
@@ -245,11 +255,12 @@ public final class ModificationAnalyzer {
                 table,
                 where,
                 ModificationPlan.Extent.ROWS,
-                false,
+                table.keepsSiblings(), // a version is a whole row
                 operations,
                 regulars,
                 timestamp(update.using()),
                 ttl(update.using()),
+                context(update.using()),
                 condition);
     }
 
@@ -518,6 +529,7 @@ public final class ModificationAnalyzer {
                 regulars,
                 timestamp(delete.using()),
                 null,
+                context(delete.using()),
                 condition);
     }
 

@@ -50,6 +50,7 @@ public final class ModificationPlan {
     private final boolean writesRows;
     private final @Nullable ValueTerm timestamp;
     private final @Nullable ValueTerm ttl;
+    private final @Nullable ValueTerm context;
     private final boolean spellings;
     private final boolean readsFirst;
     private final boolean editsAgain;
@@ -66,6 +67,7 @@ public final class ModificationPlan {
             boolean writesRows,
             @Nullable ValueTerm timestamp,
             @Nullable ValueTerm ttl,
+            @Nullable ValueTerm context,
             @Nullable IfClause condition) {
         this.table = table;
         this.where = where;
@@ -82,6 +84,7 @@ public final class ModificationPlan {
         this.writesRows = writesRows;
         this.timestamp = timestamp;
         this.ttl = ttl;
+        this.context = context;
         this.spellings = Spellings.mayBeNeeded(table.clustering());
         this.readsFirst =
                 operations.stream()
@@ -153,6 +156,21 @@ public final class ModificationPlan {
                 && staticSimple.isEmpty()
                 && staticComplex.isEmpty()
                 && rowComplex.isEmpty();
+    }
+
+    /// Whether it names one row by its whole primary key.
+    boolean isOneRow() {
+        return partitions.isOneKey() && clustering.isOneRow();
+    }
+
+    /// Whether it is a `DELETE` without columns.
+    public boolean deletesRows() {
+        return extent != Extent.ROWS;
+    }
+
+    /// The value of `USING CONTEXT`.
+    @Nullable ValueTerm context() {
+        return context;
     }
 
     /// What has to be true for it to be applied; null if it always is.

@@ -2,8 +2,10 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.RowFilter;
+import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.siblings.SiblingLimit;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -30,6 +32,8 @@ final class OfferedRows {
     private @Nullable StoredRow row;
     private @Nullable SelectPlan plan;
     private @Nullable Request request;
+    private @Nullable SiblingCursor siblings; // over the open cursor, if the table has siblings
+    private boolean hasWarnedOfSiblings;
     private int keyIndex;
     private int arenaMark;
     private int aggregatedRows; // of the page that an aggregate is in
@@ -55,6 +59,7 @@ final class OfferedRows {
         request = asked;
         keyIndex = 0;
         aggregatedRows = 0;
+        hasWarnedOfSiblings = false;
         arenaMark = evaluation.arena().length();
         StoredRow current = row;
         if (current == null) {
@@ -68,6 +73,7 @@ final class OfferedRows {
     void end() {
         plan = null;
         request = null;
+        siblings = null;
     }
 
     SelectPlan plan() {
@@ -117,12 +123,22 @@ final class OfferedRows {
     void open(RowCursor cursor, boolean reversed) {
         SelectPlan selectPlan = plan();
         reader.decidedBy(selectPlan.fetched().deciding());
+        siblings =
+                selectPlan.table().keepsSiblings()
+                        ? new SiblingCursor(
+                                cursor,
+                                reversed,
+                                selectPlan.fetched(),
+                                evaluation,
+                                reader.tally(),
+                                this::isWanted)
+                        : null;
         reader.open(
-                cursor,
+                siblings == null ? cursor : siblings,
                 reversed,
                 selectPlan.fetched().slotOfColumnId(),
                 selectPlan.fetched().slots(),
-                selectPlan.fetched().mayHaveElements(),
+                siblings == null && selectPlan.fetched().mayHaveElements(),
                 evaluation.nowSeconds());
         copier.start(selectPlan, evaluation.nowSeconds());
     }
@@ -154,8 +170,32 @@ final class OfferedRows {
 
     /// Offers the row that the reader is at.
     void offerRow() {
+        if (siblings != null) {
+            offerSiblings(siblings);
+            return;
+        }
         row().atRow();
         offer(reader.keyArray(), reader.keyOffset(), reader.keyLength());
+    }
+
+    private void offerSiblings(SiblingCursor current) {
+        if (current.liveVersions() > SiblingLimit.WARN && !hasWarnedOfSiblings) {
+            hasWarnedOfSiblings = true;
+            guard.warn(SiblingLimit.warning(plan().table().toString(), current.liveVersions()));
+        }
+        byte[] array = current.keyArray();
+        int length = current.keyLength();
+        if (plan().aggregates() || plan().sorted()) {
+            int limit = plan().aggregates() ? Integer.MAX_VALUE : page.leftInPartition();
+            for (Sibling sibling : current.siblings(limit)) {
+                if (page.take(sibling, array, 0, length, keyIndex) && plan().aggregates()) {
+                    countAggregated();
+                }
+            }
+        } else {
+            page.takeTogether(current.siblings(page.leftByLimits()), array, length, keyIndex);
+        }
+        evaluation.arena().setLength(arenaMark);
     }
 
     /// Offers the partition itself as a row: only its key and static columns have values.
@@ -167,7 +207,7 @@ final class OfferedRows {
     }
 
     private void offer(byte[] array, int offset, int length) {
-        if (isWanted()
+        if (isWanted(row())
                 && isRanked()
                 && page.take(row(), array, offset, length, keyIndex)
                 && plan().aggregates()) {
@@ -176,10 +216,10 @@ final class OfferedRows {
         evaluation.arena().setLength(arenaMark);
     }
 
-    private boolean isWanted() {
+    private boolean isWanted(RowValues candidate) {
         List<RowFilter.Check> checks = values.checks();
         for (int i = 0; i < checks.size(); i++) {
-            row().get(plan().filterColumns().get(i), slice);
+            candidate.get(plan().filterColumns().get(i), slice);
             if (!checks.get(i).accepts(slice.copy())) {
                 return false;
             }

@@ -78,6 +78,11 @@ final class ReadGuard {
                 limits.localBytesFail());
     }
 
+    /// Adds a warning that is sent and logged if the read succeeds.
+    void warn(String text) {
+        warnings.add(new UserText(text, text));
+    }
+
     /// Bytes that the values of a page may have.
     long pageBytesMax() {
         return limits.coordinatorBytesFail();

@@ -125,7 +125,11 @@ public final class SelectAnalyzer {
         if (nearest == null && !orderings.isEmpty() && !where.partitions().isAtMostOneKey()) {
             sortedColumns = column(orderings.getLast().column()).position() + 1;
         }
-        boolean returnsRowsAsStored = nearest == null && grouping == null && !select.distinct();
+        if (selectorBinder.selectsContext()) {
+            checkContext(select, grouping != null, sortedColumns > 0);
+        }
+        boolean returnsRowsAsStored =
+                nearest == null && grouping == null && !select.distinct() && !table.keepsSiblings();
         boolean copiesRows = returnsRowsAsStored && where.filters().isEmpty() && sortedColumns == 0;
         return new SelectPlan(
                 table,
@@ -148,6 +152,18 @@ public final class SelectAnalyzer {
                 aggregateFunctions,
                 returnsRowsAsStored && readsOneEntry(where),
                 fingerprint(select, text));
+    }
+
+    /// A context must not cover siblings that the result does not show.
+    private static void checkContext(Select select, boolean isGrouped, boolean isSorted) {
+        if (isGrouped || select.distinct()) {
+            throw CqlException.invalid(
+                    "context() cannot be selected with DISTINCT, GROUP BY or aggregates");
+        }
+        if (isSorted && select.limit() != null) {
+            throw CqlException.invalid(
+                    "context() cannot be selected with LIMIT and an ORDER BY over several partitions");
+        }
     }
 
     /// Whether the statement names one row, and all of that row is one stored entry.

@@ -14,6 +14,7 @@ import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.replica.protocol.IndexNotBuiltException;
 import io.helenus.engine.schema.ColumnKind;
+import io.helenus.engine.siblings.SiblingLimit;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadLimitException;
@@ -130,7 +131,10 @@ public final class SelectExecution {
         bindValues(selectPlan, request);
         ReadCommand command = commands.write(selectPlan, table, values.resumed());
         if (values.checks().isEmpty() && !selectPlan.aggregates()) {
-            command.expectRows(page.rowsWanted());
+            // A replica that ended its response between two siblings would split a row over two
+            // snapshots.
+            long extra = selectPlan.table().keepsSiblings() ? SiblingLimit.MAX : 0;
+            command.expectRows((int) Math.min(Integer.MAX_VALUE, page.rowsWanted() + extra));
         }
         if (selectPlan.nearest() != null) {
             nearestAsked = values.limit(selectPlan.limit());

@@ -60,6 +60,8 @@ public final class SelectorBinder {
     /// Names of the user-defined functions that are called, with their keyspaces.
     private final IdentityHashMap<Term, String> users = new IdentityHashMap<>();
 
+    private boolean selectsContext;
+
     public SelectorBinder(
             TableSchema table,
             TermBinder binder,
@@ -245,7 +247,20 @@ public final class SelectorBinder {
         return new Selector.Call(function, selectors);
     }
 
+    private boolean isContext(Term.FunctionCall call) {
+        return ContextSelector.isCall(call) && !binder.functions().isOfUser(call, types);
+    }
+
+    /// Whether any item bound so far calls `context()`.
+    public boolean selectsContext() {
+        return selectsContext;
+    }
+
     private Selector call(Term.FunctionCall call) {
+        if (isContext(call)) {
+            selectsContext = true;
+            return new ContextSelector(table, masks);
+        }
         Selector ofRow = rowFunctions.bind(call);
         if (ofRow != null) {
             return ofRow;
@@ -280,6 +295,7 @@ public final class SelectorBinder {
                                     name(of),
                                     from == null ? "" : keyName(from),
                                     to == null ? "" : keyName(to));
+            case Term.FunctionCall call when isContext(call) -> "context";
             case Term.FunctionCall call when userFunction(call) != null ->
                     userFunction(call)
                             + call.arguments().stream()

@@ -135,6 +135,9 @@ final class AlterTableDdl {
         if (definition.isStatic() && !table.hasClustering()) {
             throw CqlException.invalid(STATIC_WITHOUT_CLUSTERING);
         }
+        if (definition.isStatic()) {
+            SiblingTableRules.refuse(table, "static columns");
+        }
         if (CreateTableDdl.hasNestedMultiCell(type)) {
             throw CqlException.invalid(
                     "Non-frozen UDTs with nested non-frozen collections are not supported for"
