@@ -40,12 +40,12 @@ public final class ChangeHold {
     }
 
     /// To be called when the changes are on a quorum or can never be written.
-    public void release() {
+    void release() {
         release.run();
     }
 
     /// To be called when the outcome is unknown. It resolves the hold now; the replicas would wait for some seconds.
-    public void abandon() {
+    void abandon() {
         var _ = resolve.get().thenRun(release);
     }
 }

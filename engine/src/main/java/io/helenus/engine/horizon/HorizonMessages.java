@@ -57,19 +57,29 @@ final class HorizonMessages {
                 in -> encoded(local.drain(HoldEntry.readId(in), in.getLong())));
         serve(messages, Verb.CHANGE_STATE, _ -> local.state());
         messages.register(
-                Verb.CHANGE_HOLD,
-                (from, message) -> {
-                    if (message.kind() == Message.Kind.ONE_WAY) {
-                        local.release(HoldEntry.readId(message.payload()));
-                    } else {
-                        respond(
-                                messages,
-                                from,
-                                message,
-                                in -> encoded(local.hold(HoldEntry.read(in))));
-                    }
-                });
+                Verb.CHANGE_HOLD, (from, message) -> receiveHold(messages, from, message));
         messenger = messages;
+    }
+
+    private void receiveHold(Messenger messages, Endpoint from, Message message) {
+        if (message.kind() == Message.Kind.ONE_WAY) {
+            local.release(HoldEntry.readId(message.payload()));
+            return;
+        }
+        Runnable take = () -> respond(messages, from, message, in -> takeHold(in, message.epoch()));
+        if (message.epoch() > epochs.epoch()) {
+            epochs.whenAt(message.epoch(), take);
+        } else {
+            take.run();
+        }
+    }
+
+    /// A resolver would take a table that this node does not know yet for a dropped one.
+    private CompletionStage<ByteWriter> takeHold(ByteBuffer request, long epoch) {
+        if (epoch > epochs.epoch()) {
+            throw new IllegalStateException("This node has not reached metadata epoch " + epoch);
+        }
+        return encoded(local.hold(HoldEntry.read(request)));
     }
 
     /// @see HorizonReplica#time

@@ -7,7 +7,7 @@
 /// | `ChangeClock`, `ClockLimit` | the node's hybrid logical clock, fence and open writes; their stored upper bound |
 /// | `StampedWrites` | gives plain writes and batches their times |
 /// | `ReplicaFence` | a replica's check of a write against its fence |
-/// | `ChangeHold`, `Holds`, `HoldEntry` | the hold of an LWT or transaction on its coordinator, on a replica, and as bytes |
+/// | `ChangeHold`, `ChangeHolds`, `Holds`, `HoldEntry` | the hold of an LWT or transaction on its coordinator, on a replica, and as bytes |
 /// | `HorizonFinder` | finds the horizon of one table |
 /// | `HorizonReplica`, `HorizonMessages`, `HorizonRows` | serve the requests, carry them, and store the state |
 /// | `ClockRounds`, `QuorumRound`, `Quorums`, `SharedRounds` | read the clocks of quorums, with shared requests |

@@ -2,12 +2,12 @@ package io.helenus.engine.paxos;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.horizon.ChangeHold;
+import io.helenus.engine.horizon.ChangeHolds;
 import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -15,10 +15,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The change feed holds of one LWT, one for each mutation that it has proposed. A hold's subject is u8 serial consistency
+/// The change feed holds of one LWT. A hold's subject is u8 serial consistency
 /// level · u128 table id · the partition (token, length and key). Any thread.
 public final class LwtHolds {
-    private final List<CompletableFuture<ChangeHold>> holds = new ArrayList<>(1); // guarded by this
+    private final ChangeHolds holds = new ChangeHolds();
 
     LwtHolds() {}
 
@@ -49,31 +49,19 @@ public final class LwtHolds {
         ByteWriter subject = new ByteWriter().writeByte(level.code());
         subject.writeLong(table.id().getMostSignificantBits());
         subject.writeLong(table.id().getLeastSignificantBits()).writeBytes(partition);
-        CompletableFuture<ChangeHold> hold =
+        ChangeOrder.Partition written =
+                new ChangeOrder.Partition(table, RowKeys.token(partition, 0));
+        return holds.add(
                 order.hold(
-                                List.of(
-                                        new ChangeOrder.Partition(
-                                                table, RowKeys.token(partition, 0))),
-                                level,
-                                ChangeHold.Kind.LWT,
-                                subject.toArray(),
-                                timeoutNanos)
-                        .toCompletableFuture();
-        synchronized (this) {
-            holds.add(hold);
-        }
-        return hold;
+                        List.of(written),
+                        level,
+                        ChangeHold.Kind.LWT,
+                        subject.toArray(),
+                        timeoutNanos));
     }
 
-    /// @param isSettled whether every proposal is committed to a quorum or can never be decided
+    /// @see ChangeHolds#end
     void end(boolean isSettled) {
-        List<CompletableFuture<ChangeHold>> ended;
-        synchronized (this) {
-            ended = List.copyOf(holds);
-            holds.clear();
-        }
-        for (CompletableFuture<ChangeHold> hold : ended) {
-            var _ = hold.thenAccept(isSettled ? ChangeHold::release : ChangeHold::abandon);
-        }
+        holds.end(isSettled);
     }
 }

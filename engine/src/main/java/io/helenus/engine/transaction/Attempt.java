@@ -1,5 +1,6 @@
 package io.helenus.engine.transaction;
 
+import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.Register;
 import io.helenus.engine.paxos.RegisterChange;
@@ -40,6 +41,7 @@ final class Attempt {
     private final int leaseMillis;
     private final Member home;
     private final List<Member> others;
+    private final AttemptChanges changes;
     private @Nullable Pending pending;
     private @Nullable End end;
 
@@ -60,6 +62,11 @@ final class Attempt {
         home = members.getLast();
         others = members.subList(0, members.size() - 1);
         members.forEach(member -> member.mayBeLocked = false);
+        changes = new AttemptChanges(services, session, new Lock(lease(home), home.address));
+    }
+
+    AttemptChanges changes() {
+        return changes;
     }
 
     AttemptId id() {
@@ -218,6 +225,10 @@ final class Attempt {
                 new TransactionSnapshot(services, session, plan.members())) {
             evaluation = plan.transaction().evaluate(snapshot);
             timestamp = snapshot.highestTimestamp();
+            MutationBatch batch = evaluation.writes();
+            if (batch != null) {
+                changes.record(batch, snapshot);
+            }
         }
         long now = services.wallMicros();
         List<Holder.Write> writes = plan.writes(evaluation, now);

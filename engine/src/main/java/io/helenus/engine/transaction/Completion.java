@@ -42,19 +42,35 @@ final class Completion {
 
     /// Ends the attempt that holds a partition: finishes it if it has committed, and aborts it otherwise.
     void recover(PartitionAddress held, Holder holder) {
-        if (services.calls().epoch() < holder.lease().epoch()) {
-            throw services.timeout(0);
-        }
         switch (holder) {
-            case CommitRecord record -> finish(held, record);
+            case CommitRecord record -> {
+                requireEpoch(record);
+                finish(held, record);
+            }
             case Lock lock -> {
-                CommitRecord record = fence(lock);
-                if (record != null) {
-                    finish(lock.home(), record);
-                } else {
+                if (!decide(lock)) {
                     run(List.of(release(held, lock.attempt(), Event.ABORTED)));
                 }
             }
+        }
+    }
+
+    /// Finishes the attempt of a lock if it has a commit record, and otherwise keeps it from committing.
+    ///
+    /// @return whether it had a record
+    boolean decide(Lock lock) {
+        requireEpoch(lock);
+        CommitRecord record = fence(lock);
+        if (record != null) {
+            finish(lock.home(), record);
+        }
+        return record != null;
+    }
+
+    /// A table that this node does not know yet would count as dropped.
+    private void requireEpoch(Holder holder) {
+        if (services.calls().epoch() < holder.lease().epoch()) {
+            throw services.timeout(0);
         }
     }
 

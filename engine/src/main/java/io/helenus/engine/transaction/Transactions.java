@@ -5,6 +5,7 @@ import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.horizon.ChangeHold;
 import io.helenus.engine.paxos.PaxosRequests;
 import io.helenus.engine.paxos.RegisterSession;
 import io.helenus.engine.storage.StorageEngine;
@@ -43,6 +44,8 @@ public final class Transactions {
                         new TransactionStatistics(),
                         new ConcurrentLinkedQueue<>());
         sweep = new RecoverySweep(services);
+        paxos.changeOrder()
+                .resolveWith(ChangeHold.Kind.TRANSACTION, AttemptChanges.resolver(services));
     }
 
     /// Blocks until the transaction has an outcome, so it belongs on a virtual thread.
@@ -130,6 +133,7 @@ public final class Transactions {
                     case Attempt.Committed(var result, var record) -> {
                         services.statistics().add(Event.COMMITTED);
                         if (record == null) {
+                            attempt.changes().end(!attempt.isCommitMissing());
                             unlockLater(attempt);
                         } else {
                             apply(attempt, record);
@@ -154,8 +158,13 @@ public final class Transactions {
 
         private Attempt.End runOne(Attempt attempt) {
             try {
-                return attempt.run();
+                Attempt.End end = attempt.run();
+                if (!(end instanceof Attempt.Committed)) {
+                    attempt.changes().end(true);
+                }
+                return end;
             } catch (RuntimeException e) {
+                attempt.changes().end(!attempt.isInDoubt());
                 if (attempt.isInDoubt()) { // recovery decides, and releases the locks
                     throw services.calls()
                             .failures()
@@ -177,8 +186,10 @@ public final class Transactions {
                 completion.apply(record, false);
             } catch (CqlException e) {
                 LOG.debug("Applying transaction {} is left to recovery", record.attempt(), e);
+                attempt.changes().end(false);
                 return;
             }
+            attempt.changes().end(true);
             cleanUp(completion -> completion.removeRecord(home, record.attempt()));
         }
 

@@ -13,6 +13,7 @@
 /// | `PartitionRead` | an ordinary read as a transaction |
 /// | `TransactionPlan`, `Member` | the participants in lock order; limits |
 /// | `Attempt` | locks and commits |
+/// | `AttemptChanges` | gives the writes one time in their change feeds, and holds the horizons below it ([io.helenus.engine.horizon]) |
 /// | `Completion` | applies, unlocks, removes the commit record, and aborts |
 /// | `ConflictWait`, `LocalQueue` | waiting for other coordinators, and for this one's earlier transactions |
 /// | `OptimisticRead` | a read-only transaction without locks |
