@@ -30,6 +30,11 @@ public final class RegisterWatchList {
         this.nanoTime = nanoTime;
     }
 
+    /// The priority with which a request gives up its claim, and goes ahead of all others.
+    public static long bypassing(long priority) {
+        return -priority;
+    }
+
     /// Whether no older request waits for the register.
     ///
     /// @param isWaiting whether this request claims the register, if it is the oldest
@@ -39,6 +44,9 @@ public final class RegisterWatchList {
         }
         Entry entry = entries.get(key);
         long now = nanoTime.getAsLong();
+        if (entry != null && priority == bypassing(entry.claim)) {
+            entry.claim = RegisterRequest.NO_PRIORITY;
+        }
         if (entry != null && isClaimed(entry, now) && entry.claim < priority) {
             return false;
         }

@@ -3,6 +3,7 @@ package io.helenus.engine.transaction;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.RegisterRequest;
 import io.helenus.engine.paxos.RegisterSession;
+import io.helenus.engine.paxos.RegisterWatchList;
 import io.helenus.engine.transaction.TransactionStatistics.Event;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /// Waits until a transaction may try a partition again: it is free, and no older transaction waits for it. Recovers the
 /// holder if that outlasts its lease. One thread.
 final class ConflictWait {
-    private static final long POLL_NANOS_MIN = 1_000_000;
+    private static final long POLL_NANOS_MIN = 2_000_000;
     private static final long POLL_NANOS_MAX = 20_000_000;
 
     /// The interval between polls is this fraction of the time for which nothing has changed.
@@ -23,6 +24,7 @@ final class ConflictWait {
     private final RegisterSession session;
     private final long priority;
     private int conflicts;
+    private boolean isResuming;
 
     /// @param priority see [RegisterRequest#peek]
     ConflictWait(TransactionServices services, RegisterSession session, long priority) {
@@ -31,8 +33,11 @@ final class ConflictWait {
         this.priority = priority;
     }
 
+    /// The priority for the next update.
     long priority() {
-        return priority;
+        boolean bypasses = isResuming;
+        isResuming = false;
+        return bypasses ? RegisterWatchList.bypassing(priority) : priority;
     }
 
     /// @throws CqlException if the transaction's deadline has passed
@@ -42,7 +47,8 @@ final class ConflictWait {
         }
     }
 
-    /// @param hasProposed whether the proposal in progress may be the attempt's own, which nobody else hurries to finish
+    /// @param hasProposed whether the attempt has a proposal with an unknown outcome there. Unless another attempt holds
+    ///     the partition, it resumes ahead of older transactions, because these may be waiting for that proposal
     void await(Member member, AttemptId attempt, boolean hasProposed) {
         conflicts++;
         services.statistics().add(Event.CONFLICT);
@@ -66,7 +72,12 @@ final class ConflictWait {
             }
             Holder holder = member.state().holder();
             if (holder == null || holder.attempt().equals(attempt)) {
-                if (isOpen(request, hasProposed || now - changedNanos > PROPOSAL_NANOS_MAX)) {
+                if (holder != null || hasProposed && holding.equals(attempt)) {
+                    isResuming = true;
+                    session.backOff(Math.min(POLL_NANOS_MIN * conflicts, POLL_NANOS_MAX));
+                    return;
+                }
+                if (isOpen(request, now - changedNanos > PROPOSAL_NANOS_MAX)) {
                     return;
                 }
             } else if (!holder.attempt().equals(holding)) {

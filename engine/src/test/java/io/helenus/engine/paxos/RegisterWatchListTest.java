@@ -31,6 +31,16 @@ final class RegisterWatchListTest {
     }
 
     @Test
+    void aRequestThatBypassesGivesUpOnlyItsOwnClaim() {
+        assertThat(list.admits(KEY, OLDER, true)).isTrue();
+        assertThat(list.admits(KEY, RegisterWatchList.bypassing(YOUNGER), false)).isTrue();
+        assertThat(list.admits(KEY, YOUNGER, false)).isFalse();
+
+        assertThat(list.admits(KEY, RegisterWatchList.bypassing(OLDER), false)).isTrue();
+        assertThat(list.admits(KEY, YOUNGER, false)).isTrue();
+    }
+
+    @Test
     void theClaimOfADeadCoordinatorExpires() {
         assertThat(list.admits(KEY, OLDER, true)).isTrue();
         now += SECOND;
