@@ -76,18 +76,18 @@ public final class ChangeCapture {
                 ChangeMark.append(mutation, index++, details);
                 bytes += mutation.length() + ChangeLogWriter.OVERHEAD_BYTES;
             }
+            requireFits(table, bytes);
         }
-        requireFits(batch.table(0), bytes);
         batch.mutationsChanged();
     }
 
     /// A replica that could not write the record would fail every replay of a hint or an accepted Paxos proposal.
-    private static void requireFits(ReplicatedTable table, long bytes) {
+    static void requireFits(ReplicatedTable table, long bytes) {
         int recordBytes = table.store().engine().recordBytesMax();
         int limit = recordBytes - Math.min(RECORD_RESERVE_BYTES, recordBytes / 8);
         if (bytes > limit) {
             throw CqlException.invalid(
-                    "The write to %s takes %d bytes with its copy and row images in the change feed, but the limit is %d"
+                    "The write to %s takes at least %d bytes with its copy and row images in the change feed, but the limit is %d"
                             .formatted(table.store(), bytes, limit));
         }
     }

@@ -34,6 +34,7 @@ final class RowImages {
         long deletedTo = RowCursor.NO_DELETION;
     }
 
+    private final ReplicatedTable table;
     private final ByteWriter mutation;
     private final long nowSeconds;
     private final NavigableMap<byte[], Row> stored = new TreeMap<>(Arrays::compareUnsigned);
@@ -42,8 +43,10 @@ final class RowImages {
     private final ElementView element = new ElementView();
     private final RowView view = new RowView();
     private final ByteWriter scratch = new ByteWriter();
+    private long storedBytes;
 
-    private RowImages(ByteWriter mutation, long nowSeconds) {
+    private RowImages(ReplicatedTable table, ByteWriter mutation, long nowSeconds) {
+        this.table = table;
         this.mutation = mutation;
         this.nowSeconds = nowSeconds;
     }
@@ -54,12 +57,12 @@ final class RowImages {
             ByteWriter mutation,
             Function<ReadCommand, RowAccess> reads,
             long nowSeconds) {
-        RowImages images = new RowImages(mutation, nowSeconds);
+        RowImages images = new RowImages(table, mutation, nowSeconds);
         images.findRows();
         if (images.stored.isEmpty()) {
             return null;
         }
-        images.readRows(table, reads);
+        images.readRows(reads);
         return images;
     }
 
@@ -91,7 +94,7 @@ final class RowImages {
         return position[0] == RowKeys.POSITION_STATIC;
     }
 
-    private void readRows(ReplicatedTable table, Function<ReadCommand, RowAccess> reads) {
+    private void readRows(Function<ReadCommand, RowAccess> reads) {
         List<PositionRange> ranges = new ArrayList<>();
         for (byte[] position : stored.keySet()) {
             if (!isStatic(position)) {
@@ -116,6 +119,9 @@ final class RowImages {
         int prefix = reader.partitionLength();
         for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
             if (kind != Kind.BOUNDARY) {
+                storedBytes += cursor.keyLength() - prefix + cursor.valueLength();
+                ChangeCapture.requireFits(
+                        table, storedBytes); // before a huge collection fills the heap
                 row.entries.put(
                         copy(
                                 cursor.keyArray(),

@@ -1,5 +1,6 @@
 package io.helenus.engine.paxos;
 
+import io.helenus.engine.placement.ReplicaSet;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.protocol.WritePayload;
 import io.helenus.sstable.model.ByteWriter;
@@ -23,13 +24,22 @@ final class PaxosCommit {
     }
 
     /// @param table null if it has been dropped, which discards the mutation
+    /// @param to the replicas that get it; null if this node is the only one
     /// @return see [WritePayload]
-    static byte[] payload(PaxosKey key, @Nullable ReplicatedTable table, Proposal proposal) {
+    static byte[] payload(
+            PaxosKey key,
+            @Nullable ReplicatedTable table,
+            Proposal proposal,
+            @Nullable ReplicaSet to) {
         RegisterChange register = RegisterChange.of(proposal);
         byte[] mutation = register == null ? proposal.change() : register.mutation();
         ByteWriter payload = WritePayload.begin(register == null || register.isSynced());
         if (table != null && mutation.length > 0) {
             WritePayload.add(payload, key.table(), mutation, 0, mutation.length);
+            if (to != null) {
+                table.placeChange(
+                        payload.array(), payload.length() - mutation.length, mutation.length, to);
+            }
         }
         ByteWriter marker =
                 new PaxosStateRow().commit(key, keptSeconds(table), proposal.ballot(), register);

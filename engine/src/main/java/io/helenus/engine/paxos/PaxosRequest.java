@@ -377,7 +377,7 @@ public final class PaxosRequest {
             Written written, ConsistencyLevel consistency, Consumer<@Nullable CqlException> then) {
         byte[] payload =
                 PaxosCommit.payload(
-                        new PaxosKey(table.id(), partition), table, proposer.proposal());
+                        new PaxosKey(table.id(), partition), table, proposer.proposal(), replicas);
         steps.when(written::isOver, () -> then.accept(written.failure));
         WriteRound round;
         try {

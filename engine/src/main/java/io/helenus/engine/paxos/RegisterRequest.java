@@ -354,7 +354,7 @@ public final class RegisterRequest {
         volatile @Nullable CqlException failure;
 
         Commit() {
-            byte[] payload = PaxosCommit.payload(key, table, proposer.proposal());
+            byte[] payload = PaxosCommit.payload(key, table, proposer.proposal(), replicas);
             isSynced = WritePayload.isForced(payload);
             ReplicaSet targets = replicas;
             if (targets == null) {

@@ -19,7 +19,6 @@ public final class ChangeLogTable {
     /// The log takes up to one window more disk space than its TTL implies.
     private static final int WINDOWS_PER_TTL = 24;
 
-    private static final int EXPIRED_CHECK_SECONDS_MAX = 600;
     private static final int FLUSH_SECONDS_MIN = 10;
 
     private ChangeLogTable() {}
@@ -57,8 +56,7 @@ public final class ChangeLogTable {
                                 CompactionParams.COMPACTION_WINDOW_SIZE,
                                 Integer.toString(Math.ceilDiv(windowSeconds, 60)),
                                 CompactionParams.EXPIRED_CHECK_SECONDS,
-                                Integer.toString(
-                                        Math.min(windowSeconds, EXPIRED_CHECK_SECONDS_MAX)),
+                                "0",
                                 CompactionParams.UNSAFE_EXPIRATION,
                                 "true"));
         long flushMillis = TimeUnit.SECONDS.toMillis(Math.max(FLUSH_SECONDS_MIN, windowSeconds));
@@ -70,6 +68,8 @@ public final class ChangeLogTable {
                         base.compression().options(),
                         "memtable_flush_period_in_ms",
                         flushMillis,
+                        "default_time_to_live",
+                        feed.ttlSeconds(),
                         "gc_grace_seconds",
                         0,
                         "allow_auto_snapshot",

@@ -67,7 +67,7 @@ public final class WriteExplainer {
         }
         if (table.isCounter()) {
             counterTables.add(name(table));
-        } else if (plan.readsFirst()) {
+        } else if (plan.readsFirst() || stored.changeFeed().hasImages()) {
             out.add(Step.CONDITION, "reads the row of " + name(table) + " before it writes");
         }
         for (ColumnIndex index : ColumnIndex.of(table)) {

@@ -7,6 +7,7 @@ import io.helenus.engine.repair.merkle.RepairEnvironment;
 import io.helenus.engine.repair.merkle.RepairServer;
 import io.helenus.engine.repair.merkle.Segment;
 import io.helenus.engine.repair.service.RepairRequest.Trigger;
+import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
@@ -81,6 +82,13 @@ final class RepairSchedule {
 
     /// Within which every range of a table is to be verified.
     long intervalMillis(TableSchema table) {
+        if (ChangeLogTable.isLog(
+                table)) { // it has no grace period, but its rows matter until they expire
+            long third = TimeUnit.SECONDS.toMillis(table.options().defaultTimeToLive()) / 3;
+            return Math.max(
+                    INTERVAL_MILLIS_WITHOUT_GRACE,
+                    Math.min(third, settings.fullInterval().toMillis()));
+        }
         long grace = TimeUnit.SECONDS.toMillis(table.options().gcGraceSeconds());
         long third = grace == 0 ? INTERVAL_MILLIS_WITHOUT_GRACE : grace / 3;
         return Math.max(INTERVAL_MILLIS_MIN, Math.min(third, settings.fullInterval().toMillis()));
