@@ -6,6 +6,7 @@ import io.helenus.engine.batchlog.Batchlog;
 import io.helenus.engine.batchlog.LoggedBatchWriter;
 import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.clock.ClockProbe;
+import io.helenus.engine.coordinator.changes.ChangeReader;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.coordinator.request.ClientErrors;
@@ -92,6 +93,7 @@ public final class Coordinator {
     private final ReplicaServer server;
     private final DurabilityBarrier barrier;
     private final ChangeOrder changeOrder;
+    private final ChangeReader changeReader;
     private final PartitionRateLimiter rateLimiter;
 
     /// @param environment what it works with beside storage
@@ -183,6 +185,7 @@ public final class Coordinator {
         changeOrder.resolveWith(
                 ChangeHold.Kind.LWT, LwtHolds.resolver(paxos, environment.tables()));
         transactions = new Transactions(storage, environment, paxos);
+        changeReader = new ChangeReader(storage, calls, changeOrder, environment.readers());
         server =
                 new ReplicaServer(
                         storage,
@@ -193,7 +196,8 @@ public final class Coordinator {
                                 spreadCounters::serve,
                                 siblings::serve,
                                 request -> ballots.ask(request.bytes(), request),
-                                request -> batchlog.take(request.bytes(), request)),
+                                request -> batchlog.take(request.bytes(), request),
+                                changeReader::serve),
                         environment.missed(),
                         environment.epochs(),
                         environment.nanoTime());
@@ -254,6 +258,10 @@ public final class Coordinator {
     /// The wall clock, which also decides whether this node may coordinate requests.
     public ClockGuard clock() {
         return environment.clock();
+    }
+
+    public ChangeReader changeReader() {
+        return changeReader;
     }
 
     /// The times and horizons of change feeds.

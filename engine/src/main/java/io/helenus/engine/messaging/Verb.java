@@ -32,6 +32,8 @@ public enum Verb {
     TRACED(10, false, Duration.ofSeconds(10)),
     /// What [#READ] would answer, in short.
     READ_DIGEST(12, false, Duration.ofSeconds(10)),
+    /// Since version 6: reads a change log; see [io.helenus.engine.coordinator.changes].
+    READ_CHANGES(98, false, Duration.ofSeconds(10)),
     /// Since version 3: fsync everything acknowledged so far; see `DurabilityBarrier` in the coordinator.
     SYNC(21, false, Duration.ofMinutes(1)),
     /// Since version 3: read the system clock; see [io.helenus.engine.clock].

@@ -161,6 +161,7 @@ final class PreparedStatement implements RequestHandler.Prepared {
     private static Set<UUID> tableIds(Statement statement) {
         return switch (statement) {
             case Statement.Read read -> Set.of(read.plan().table().id());
+            case Statement.ReadChanges read -> Set.of(read.plan().base().id());
             case Statement.ReadVirtual read -> Set.of(read.plan().table().id());
             case Statement.Write write -> Set.of(write.plan().table().id());
             case Statement.Batch batch ->

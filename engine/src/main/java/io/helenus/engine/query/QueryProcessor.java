@@ -26,6 +26,7 @@ import io.helenus.engine.metrics.UserText;
 import io.helenus.engine.query.access.DataPermissions;
 import io.helenus.engine.query.access.RoleStatements;
 import io.helenus.engine.query.access.SchemaPermissions;
+import io.helenus.engine.query.changes.ChangeQueries;
 import io.helenus.engine.query.prefetch.PrefetchQueue;
 import io.helenus.engine.query.restore.TableRestorer;
 import io.helenus.engine.query.result.ResultKind;
@@ -357,10 +358,11 @@ public final class QueryProcessor implements RequestHandler {
                 completion -> execute(worker, bound, request, given, body, ioAllowed, completion);
         int millis = bound.timeout().millis(worker.inOrder(bound, given));
         Statement executed =
-                bound.statement() instanceof Statement.Explain(boolean analyze, Statement explained)
-                                && analyze
-                        ? explained
-                        : bound.statement();
+                switch (bound.statement()) {
+                    case Statement.Explain explain when explain.analyze() -> explain.statement();
+                    case Statement.ReadChanges changes -> changes.asScan();
+                    case Statement other -> other;
+                };
         return switch (executed) {
             case Statement.Read read -> {
                 requestLimits.admit(request, millis, read.table().replicas(), null);
@@ -422,6 +424,10 @@ public final class QueryProcessor implements RequestHandler {
                         ioAllowed,
                         later);
             }
+            case Statement.ReadChanges read ->
+                    ioAllowed
+                            ? readChanges(worker, bound, read, request, values, body)
+                            : Outcome.NEEDS_IO;
             case Statement.ReadVirtual read -> {
                 if (tables.virtual(read.plan().table().id()) == null) { // it is stored since
                     Statement.Bound fresh =
@@ -537,6 +543,25 @@ public final class QueryProcessor implements RequestHandler {
         } catch (BlockNotCachedException e) { // too many rows for an event loop
             return Outcome.NEEDS_IO;
         }
+        return Outcome.DONE;
+    }
+
+    private Outcome readChanges(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.ReadChanges read,
+            Request request,
+            BoundValues values,
+            ByteWriter body) {
+        long begun = wallMicros.getAsLong();
+        worker.startEvaluation(request, values, begun);
+        ChangeQueries feeds = new ChangeQueries(coordinator.changeReader(), wallMicros);
+        worker.select.executeSupplied(
+                read.plan().select(),
+                request,
+                page -> feeds.fill(read.plan(), request, page),
+                body);
+        meter.read(worker, bound, read.asScan(), request, 0, begun);
         return Outcome.DONE;
     }
 

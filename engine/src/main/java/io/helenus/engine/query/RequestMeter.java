@@ -66,6 +66,8 @@ final class RequestMeter {
         } else if (statement instanceof Statement.Read read) {
             Operation operation = read.plan().mayRunOnLoop() ? Operation.READ : Operation.SCAN;
             countIn(read.table(), operation, request);
+        } else if (statement instanceof Statement.ReadChanges read) {
+            countIn(read.plan().base(), Operation.SCAN, request);
         } else if (statement instanceof Statement.Batch batch) {
             for (int i = 0; i < batch.writes().size(); i++) {
                 classifyInBatch(batch.writes().get(i), i, request);

@@ -4,6 +4,7 @@ import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.query.changes.ChangesPlan;
 import io.helenus.engine.query.explain.Explanation;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.restore.RestoreStatement;
@@ -35,6 +36,19 @@ sealed interface Statement {
         @Override
         public ResultMetadata resultMetadata() {
             return plan.metadata();
+        }
+    }
+
+    /// SELECT from a change feed.
+    record ReadChanges(ChangesPlan plan) implements Statement {
+        @Override
+        public ResultMetadata resultMetadata() {
+            return plan.select().metadata();
+        }
+
+        /// As which it is admitted and counted.
+        Read asScan() {
+            return new Read(plan.select(), plan.base(), null);
         }
     }
 

@@ -24,6 +24,7 @@ import io.helenus.engine.query.access.DataPermissions;
 import io.helenus.engine.query.access.Grants;
 import io.helenus.engine.query.access.Requirement;
 import io.helenus.engine.query.access.SchemaPermissions;
+import io.helenus.engine.query.changes.ChangesPlan;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.UserFunctions;
 import io.helenus.engine.query.plan.ModificationAnalyzer;
@@ -110,8 +111,7 @@ final class StatementBinder {
     /// @param statement the parsed one, or the one that it explains
     private Statement.Bound bind(CqlStatement statement, CqlParser.Parsed parsed, String text) {
         return switch (statement) {
-            case Select select when select.changes() != null ->
-                    throw CqlException.invalid("CHANGES OF is not supported");
+            case Select select when select.changes() != null -> changes(select, parsed, text);
             case Transaction _ -> throw CqlException.invalid("Transactions are not supported");
             case Select select -> select(select, parsed, text);
             case Modification modification -> {
@@ -183,6 +183,9 @@ final class StatementBinder {
             throw CqlException.invalid(
                     "EXPLAIN ANALYZE executes its statement and only supports SELECT; use EXPLAIN for writes");
         }
+        if (explain.statement() instanceof Select select && select.changes() != null) {
+            throw CqlException.invalid("EXPLAIN is not supported on a change feed; use tracing");
+        }
         Statement.Bound explained = bind(explain.statement(), parsed, text);
         return new Statement.Bound(
                 new Statement.Explain(explain.analyze(), explained.statement()),
@@ -216,6 +219,25 @@ final class StatementBinder {
                 DataPermissions.read(select, plan, schema, functions.calledUserFunctions());
         return bound(
                 statement,
+                text,
+                binder.markers(),
+                functions.callsUsers(),
+                access(requirement, table, parsed, text));
+    }
+
+    private Statement.Bound changes(Select select, CqlParser.Parsed parsed, String text) {
+        TableSchema table = table(select.table());
+        TermBinder binder = binder(table, parsed);
+        ChangesPlan plan =
+                new ChangesPlan(
+                        select, text, table, schema.epoch(), binder, masks(table), this::served);
+        timeout = UsingTimeout.bind(select.timeout(), binder, table.keyspace(), table.name());
+        Functions functions = binder.functions();
+        Requirement requirement =
+                DataPermissions.read(
+                        select, plan.select(), schema, functions.calledUserFunctions());
+        return bound(
+                new Statement.ReadChanges(plan),
                 text,
                 binder.markers(),
                 functions.callsUsers(),

@@ -41,6 +41,7 @@ public final class ReplicaServer {
             List.of(
                     Verb.READ,
                     Verb.READ_DIGEST,
+                    Verb.READ_CHANGES,
                     Verb.WRITE,
                     Verb.COUNTER,
                     Verb.SIBLING_LEAD,
@@ -55,7 +56,8 @@ public final class ReplicaServer {
             Consumer<ReplicaRequest> counter,
             Consumer<ReplicaRequest> siblings,
             Consumer<ReplicaRequest> paxos,
-            Consumer<ReplicaRequest> batchlog) {}
+            Consumer<ReplicaRequest> batchlog,
+            Consumer<ReplicaRequest> changes) {}
 
     private final StorageEngine storage;
     private final ReplicaAdmission admission;
@@ -151,7 +153,8 @@ public final class ReplicaServer {
     }
 
     private void admit(ReplicaRequest request) {
-        if (request.verb() == Verb.READ || request.verb() == Verb.READ_DIGEST) {
+        Verb verb = request.verb();
+        if (verb == Verb.READ || verb == Verb.READ_DIGEST || verb == Verb.READ_CHANGES) {
             admission.read(request);
         } else {
             admission.write(request);
@@ -163,6 +166,7 @@ public final class ReplicaServer {
         switch (request.verb()) {
             case READ -> read(request);
             case READ_DIGEST -> digest(request);
+            case READ_CHANGES -> protocols.changes().accept(request);
             case WRITE -> writes.apply(request.bytes(), request.origin(), request);
             case COUNTER -> protocols.counter().accept(request);
             case SIBLING_LEAD -> protocols.siblings().accept(request);

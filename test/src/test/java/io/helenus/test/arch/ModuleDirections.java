@@ -98,6 +98,7 @@ abstract class ModuleDirections {
                                 "coordinator.read",
                                 "capture",
                                 "horizon",
+                                "coordinator.changes",
                                 "ratelimit",
                                 "hints",
                                 "batchlog",
@@ -216,6 +217,7 @@ abstract class ModuleDirections {
                         "engine.storage.mutation", // how a write is encoded; the coordinator is the
                         // way to data
                         "engine.coordinator",
+                        "engine.coordinator.changes",
                         "engine.coordinator.read",
                         "engine.coordinator.request",
                         "engine.coordinator.write",

@@ -210,6 +210,18 @@ public final class ReplicaClient {
         request(from.endpoint(), Verb.READ, version, payload, timeoutNanos, handler);
     }
 
+    /// Requests changes of a feed, which only a cluster of version 6 can have.
+    public void readChanges(
+            ReplicaNode from, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        request(
+                from.endpoint(),
+                Verb.READ_CHANGES,
+                MessagingVersion.V6,
+                payload,
+                timeoutNanos,
+                handler);
+    }
+
     /// Asks for the digest of what would be read.
     public void digest(ReplicaNode from, ByteBuffer payload, ResponseHandler handler) {
         long nanos = timeouts.range().toNanos();

@@ -21,6 +21,9 @@ public record ChangeFeedOption(
     public static final String OPTION = "cdc";
     public static final ChangeFeedOption OFF = new ChangeFeedOption(0, false, false, History.NONE);
 
+    /// How long a page may take to read from a position that was about to expire when the page began.
+    public static final int READ_SECONDS = 10;
+
     private static final String ENABLED = "enabled";
     private static final String TTL = "ttl";
     private static final String PREIMAGE = "preimage";
@@ -163,12 +166,12 @@ public record ChangeFeedOption(
     }
 
     private static int withGrace(int seconds) {
-        return seconds + Math.min(seconds / 10, GRACE_SECONDS_MAX);
+        return seconds + Math.clamp(seconds / 10, 1, GRACE_SECONDS_MAX);
     }
 
     /// The TTL of a log row. It outlasts [#oldestRetainedMicros] also on a replica whose clock is ahead.
     public int storedSeconds() {
-        return withGrace(ttlSeconds) + CLOCK_SKEW_SECONDS;
+        return withGrace(ttlSeconds) + READ_SECONDS + CLOCK_SKEW_SECONDS;
     }
 
     private static long micros(int seconds) {

@@ -1,0 +1,80 @@
+package io.helenus.engine.coordinator.changes;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.request.BlockingWaiter;
+import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.coordinator.request.ResponseWaiter;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.horizon.ChangeOrder;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replica.ReplicaRequest;
+import io.helenus.engine.storage.StorageEngine;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/// The coordinator's entry point for reading change feeds. Any thread that may block.
+public final class ChangeReader {
+    private record Outcome<T extends @Nullable Object>(
+            @Nullable T value, @Nullable Throwable failure) {}
+
+    private final ReplicaClient calls;
+    private final ChangeServer server;
+    private final ChangeOrder order;
+
+    /// @param readers run the requests of other coordinators
+    public ChangeReader(
+            StorageEngine storage, ReplicaClient calls, ChangeOrder order, Executor readers) {
+        this.calls = calls;
+        this.order = order;
+        server = new ChangeServer(storage, readers, order);
+    }
+
+    /// Serves an admitted `READ_CHANGES` of another coordinator. Does not block.
+    public void serve(ReplicaRequest request) {
+        server.serve(request.bytes(), request);
+    }
+
+    /// The change time up to which the feed of a table is final; 0 if none is known yet.
+    public long horizon(ReplicatedTable base, ConsistencyLevel level) {
+        return Objects.requireNonNull(await(order.horizon(base, level)));
+    }
+
+    /// The error for a query that needs a horizon when none is known.
+    public CqlException timeout(ReplicatedTable base, ConsistencyLevel level) {
+        return calls.failures().readTimeout(level, 0, base.replicas().required(level));
+    }
+
+    /// @param wanted after how many changes the caller is likely to stop
+    public ChangeRead read(
+            ReplicatedTable log,
+            ChangeQuery query,
+            ConsistencyLevel level,
+            int wanted,
+            ChangeRead.Monitor monitor) {
+        return new ChangeRead(calls, server, log, query, level, wanted, monitor);
+    }
+
+    static <T extends @Nullable Object> @Nullable T await(CompletionStage<T> stage) {
+        ResponseWaiter waiter = new BlockingWaiter();
+        AtomicReference<@Nullable Outcome<T>> ended = new AtomicReference<>();
+        Callbacks.whenComplete(
+                stage,
+                (value, failure) -> {
+                    ended.set(new Outcome<>(value, failure));
+                    waiter.wake();
+                });
+        waiter.await(() -> ended.get() != null);
+        Outcome<T> outcome = Objects.requireNonNull(ended.get());
+        Throwable failure = outcome.failure;
+        if (failure == null) {
+            return outcome.value;
+        }
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        throw cause instanceof RuntimeException e ? e : new IllegalStateException(cause);
+    }
+}

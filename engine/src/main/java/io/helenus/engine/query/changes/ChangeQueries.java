@@ -1,0 +1,90 @@
+package io.helenus.engine.query.changes;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.coordinator.changes.ChangeReader;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.select.SuppliedPage;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.tracing.Trace;
+import java.util.function.LongSupplier;
+
+/// Executes change feed queries: finds where a page starts and where the result ends. Any thread that may block.
+public final class ChangeQueries {
+    private record Interval(FeedPosition start, long horizon) {}
+
+    private final ChangeReader reader;
+    private final LongSupplier wallMicros;
+
+    public ChangeQueries(ChangeReader reader, LongSupplier wallMicros) {
+        this.reader = reader;
+        this.wallMicros = wallMicros;
+    }
+
+    public void fill(ChangesPlan plan, Request request, SuppliedPage page) {
+        ConsistencyLevel level = request.consistency;
+        plan.base().replicas().requireRead(level);
+        Retention retention = new Retention(plan.select().table(), wallMicros);
+        byte[] resumeKey = page.resumeKey();
+        Interval interval =
+                resumeKey == null
+                        ? ofFirstPage(plan, request, page, retention)
+                        : ofLaterPage(plan, level, resumeKey, retention);
+        new ChangesPage(plan, page, retention, interval.start, interval.horizon)
+                .fill(reader, level);
+        Trace trace = Trace.current();
+        if (trace != null) {
+            trace.add(
+                    "Read %d rows of the change feed of %s from %s, with the horizon at %s"
+                            .formatted(
+                                    page.rows(),
+                                    plan.select().table(),
+                                    Retention.text(interval.start.time()),
+                                    Retention.text(interval.horizon)));
+        }
+    }
+
+    private Interval ofFirstPage(
+            ChangesPlan plan, Request request, SuppliedPage page, Retention retention) {
+        TableSchema table = plan.select().table();
+        SinceClause.Start since = plan.since.evaluate(page.evaluation(), table, plan.log.id());
+        long horizon = reader.horizon(plan.base(), request.consistency);
+        FeedPosition start =
+                switch (since) {
+                    case SinceClause.Oldest _ -> FeedPosition.before(retention.startMicros());
+                    case SinceClause.AtPosition(FeedPosition position) -> position;
+                    case SinceClause.AtTime(long micros) -> FeedPosition.before(micros);
+                    case SinceClause.Now _ -> {
+                        if (horizon == 0) {
+                            throw reader.timeout(plan.base(), request.consistency);
+                        }
+                        yield FeedPosition.before(horizon + 1);
+                    }
+                };
+        retention.requireRetained(start.time());
+        long enabled = table.options().changeFeed().enabledMicros();
+        if (since instanceof SinceClause.AtTime && start.time() < enabled) {
+            request.warn(
+                    "The change feed of table %s was enabled at %s and has no earlier changes"
+                            .formatted(table, Retention.text(enabled)));
+        }
+        return new Interval(start, horizon);
+    }
+
+    private Interval ofLaterPage(
+            ChangesPlan plan, ConsistencyLevel level, byte[] resumeKey, Retention retention) {
+        if (resumeKey.length != PositionWriter.PAGING_KEY_BYTES
+                || resumeKey[0] != FeedPosition.VERSION) {
+            throw CqlException.protocol(
+                    "Invalid value for the paging state: it belongs to another query");
+        }
+        FeedPosition start =
+                FeedPosition.decodeBody(resumeKey, plan.select().table(), plan.log.id());
+        retention.requireRetained(start.time());
+        long horizon = PositionWriter.horizonOf(resumeKey);
+        // Replicas refuse writes before the horizon, so a client must not choose a future one.
+        return horizon <= wallMicros.getAsLong()
+                ? new Interval(start, horizon)
+                : new Interval(start, Math.min(horizon, reader.horizon(plan.base(), level)));
+    }
+}
