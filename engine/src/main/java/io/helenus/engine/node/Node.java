@@ -350,6 +350,7 @@ public final class Node implements AutoCloseable {
                         Objects.requireNonNull(repairs),
                         coordinator.paxosStatistics(),
                         coordinator.transactions().statistics(),
+                        coordinator.changeOrder(),
                         wallMicros),
                 new Readiness(
                         control,

@@ -9,6 +9,7 @@
 /// |---|---|
 /// | `PaxosRequest` | coordinates one request: sends the rounds that its `Proposer` asks for, and commits |
 /// | `PaxosRequests` | the dependencies that all requests share |
+/// | `LwtHolds` | holds a change feed back until an LWT is committed to a quorum ([io.helenus.engine.horizon]) |
 /// | `PaxosStatistics` | counts phases and outcomes, for metrics |
 /// | `ConditionalWrite` | the statement's callbacks: evaluate the conditions, receive the outcome |
 /// | `Proposer` | the proposer's state machine, without I/O |

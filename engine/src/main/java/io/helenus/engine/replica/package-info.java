@@ -12,7 +12,7 @@
 /// | `ReplicaReader` | serves reads from storage |
 /// | `PartitionLocks` | serializes read-before-write operations on a partition, without blocking a thread |
 /// | `IncrementResolver`, `CounterClock` | turn counter increments into this node's shards |
-/// | `HintSink`, `ViewMaintenance` | interfaces to hinted handoff and view updates, which are in higher packages |
+/// | `HintSink`, `ViewMaintenance`, `ChangeFence` | interfaces to hinted handoff, view updates and change feeds, which are in higher packages |
 ///
 /// A request starts on the event loop where it arrives. A read moves to a reader thread if it needs a block from disk.
 /// The message formats are in [io.helenus.engine.replica.protocol].

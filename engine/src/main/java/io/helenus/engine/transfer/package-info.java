@@ -18,7 +18,8 @@
 ///
 /// The receiver must already get all new writes of the ranges, as a natural or pending replica.
 ///
-/// 1. It copies the Paxos state as rows ([io.helenus.engine.repair.ReplicaSync]) and stops purging tombstones.
+/// 1. It copies the Paxos state as rows ([io.helenus.engine.repair.ReplicaSync]), and the clocks and holds of change
+///    feeds ([io.helenus.engine.horizon]). It stops purging tombstones.
 /// 2. Each source flushes and reports the size of each range. The receiver checks its free disk space.
 /// 3. The ranges are grouped into *segments* of 32 MiB or a sixteenth of the source's total. For each segment the source
 ///    pins its SSTables, and the receiver pulls their blocks in chunks of 256 KiB. Each source SSTable becomes one new

@@ -1,5 +1,6 @@
 package io.helenus.engine.monitoring.sources;
 
+import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.admin.ClusterView;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
@@ -17,7 +18,7 @@ import io.helenus.engine.transfer.TransferProgress;
 import io.helenus.engine.transfer.Transfers;
 import java.util.List;
 
-/// Metrics of gossip, internode messaging, hinted handoff, streaming, repair jobs, Paxos and transactions.
+/// Metrics of gossip, internode messaging, hinted handoff, streaming, repair jobs, Paxos, transactions and change feeds.
 record ClusterSource(NodeSources.Components components) implements MetricSource {
     private static final String SENT = "sent";
     private static final String RECEIVED = "received";
@@ -42,6 +43,7 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
         repair(out);
         paxos(out, components.paxos());
         transactions(out, components.transactions());
+        changeFeeds(out, components.changeOrder());
     }
 
     private void gossip(MetricSnapshot out, ClusterView view) {
@@ -160,6 +162,25 @@ record ClusterSource(NodeSources.Components components) implements MetricSource 
         for (PaxosStatistics.Event event : PaxosStatistics.Event.values()) {
             events.add(paxos.count(event), Labels.of(event));
         }
+    }
+
+    private static void changeFeeds(MetricSnapshot out, ChangeOrder order) {
+        out.gauge(
+                        "helenus_change_feed_horizon_lag_seconds",
+                        "How far the change feed queries of the last minute ended behind the present, for the slowest feed.")
+                .add(order.lagMicros() / 1e6);
+        out.gauge(
+                        "helenus_change_feed_holds",
+                        "Unfinished LWTs and transactions for which this replica holds a change feed back.")
+                .add(order.holds());
+        out.counter(
+                        "helenus_change_feed_resolved_holds_total",
+                        "Holds that this replica has resolved because their coordinators did not release them.")
+                .add(order.statistics().resolvedHolds());
+        out.counter(
+                        "helenus_change_feed_fenced_writes_total",
+                        "Writes that this replica did not acknowledge because consumers had passed their time.")
+                .add(order.statistics().fencedWrites());
     }
 
     private static void transactions(MetricSnapshot out, TransactionStatistics transactions) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.monitoring.sources;
 
+import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.admin.service.ClientPort;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -41,6 +42,7 @@ public final class NodeSources implements MetricSource {
             RepairService repair,
             PaxosStatistics paxos,
             TransactionStatistics transactions,
+            ChangeOrder changeOrder,
             LongSupplier wallMicros) {}
 
     private final Components components;

@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.data;
 
+import io.helenus.engine.changelog.ChangeLogWriter;
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.CommitLogOptions;
@@ -78,7 +79,7 @@ public final class NodeStorage implements StorageListener {
         for (TableSchema table : tablesOfClients()) {
             openTable(table);
         }
-        attachViews();
+        attachViewsAndLogs();
         CommitLog log =
                 CommitLog.open(
                         CommitLogOptions.defaults(LOG)
@@ -112,17 +113,21 @@ public final class NodeStorage implements StorageListener {
     private Collection<TableSchema> tablesOfClients() {
         return process.node.schema().keyspaces().values().stream()
                 .filter(keyspace -> !SchemaNames.isSystem(keyspace.name()))
-                .flatMap(keyspace -> keyspace.tables().values().stream())
+                .flatMap(keyspace -> keyspace.storedTables().stream())
                 .toList();
     }
 
-    private void attachViews() {
+    private void attachViewsAndLogs() {
         KeyspaceSchema keyspace = process.node.schema().keyspace(DataCluster.KEYSPACE);
         for (TableSchema table : tablesOfClients()) {
             TableStore store = engine.table(table.id());
             List<TableSchema> views = keyspace == null ? List.of() : keyspace.viewsOf(table);
             if (store != null && !views.isEmpty()) {
                 store.followedBy(new TableViews(table, views));
+            }
+            TableSchema log = table.changeLog();
+            if (store != null && log != null) {
+                store.logChangesTo(new ChangeLogWriter(table, engine.table(log.id())));
             }
         }
     }
