@@ -358,6 +358,7 @@ abstract class ModuleDirections {
                         "engine.hints",
                         "engine.messaging",
                         "engine.metrics",
+                        "engine.horizon",
                         "engine.paxos",
                         "engine.placement",
                         "engine.repair",

@@ -1,11 +1,11 @@
 package io.helenus.engine.monitoring.sources;
 
-import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.admin.ClusterView;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.hints.HintStatistics;
 import io.helenus.engine.hints.PendingHints;
+import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.messaging.PeerStatistics;
 import io.helenus.engine.messaging.VerbStatistics;
 import io.helenus.engine.metrics.registry.MetricFamily;

@@ -1,11 +1,11 @@
 package io.helenus.engine.monitoring.sources;
 
-import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.admin.service.ClientPort;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.hints.Hints;
+import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
 import io.helenus.engine.metrics.registry.MetricSource;

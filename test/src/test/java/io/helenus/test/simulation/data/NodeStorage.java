@@ -1,11 +1,11 @@
 package io.helenus.test.simulation.data;
 
-import io.helenus.engine.changelog.ChangeLogWriter;
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.SegmentKind;
+import io.helenus.engine.changelog.ChangeLogWriter;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.schema.FileOptions;
 import io.helenus.engine.schema.KeyspaceSchema;
