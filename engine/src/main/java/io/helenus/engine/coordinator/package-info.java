@@ -9,7 +9,7 @@
 /// | `DecommissionHandover` | drains this node's batchlog and hints before it leaves the cluster |
 ///
 /// The query layer calls `Coordinator` on the thread that serves the request, usually an event loop. `CursorWriter`
-/// blocks its thread, and so does a read or LWT whose caller allows waiting; nothing else does.
+/// blocks its thread, and so do a transaction, and a read or LWT whose caller allows waiting; nothing else does.
 ///
 /// | operation | package |
 /// |---|---|
@@ -18,6 +18,7 @@
 /// | logged batch | [io.helenus.engine.batchlog] |
 /// | counter update | [io.helenus.engine.counter] |
 /// | LWT, serial read | [io.helenus.engine.paxos] |
+/// | any write or read by partition key of a transactional table | [io.helenus.engine.transaction] |
 /// | hint replay | [io.helenus.engine.hints] |
 /// | view update | [io.helenus.engine.view.update] |
 /// | anti-entropy repair, streaming | [io.helenus.engine.repair] |

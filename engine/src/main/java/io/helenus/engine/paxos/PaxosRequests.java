@@ -33,7 +33,8 @@ public record PaxosRequests(
         if (!mayWait) {
             throw BlockNotCachedException.INSTANCE;
         }
-        if (command.kind() == ReadCommand.Kind.SCAN) {
+        // A vector search is not a transaction, and must not propose anything next to a register.
+        if (command.kind() == ReadCommand.Kind.SCAN || command.table().isTransactional()) {
             return;
         }
         for (int i = 0; i < command.partitions(); i++) {

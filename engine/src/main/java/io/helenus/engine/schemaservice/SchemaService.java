@@ -133,7 +133,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             metadata.service().cleanedUp();
         }
         tables.finishTruncations();
-        if (metadata.hasOthers() || current().hasTransactionalTables()) {
+        if (metadata.hasOthers()) {
             tables.createOwn(current());
         } else {
             tables.createNeeded(current());
@@ -166,7 +166,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     /// What was agreed on becomes what is served; a failure is told to whoever asked for the change.
     private void install(ClusterState state) {
         try {
-            if (state.nodes().size() > 1 || state.schema().hasTransactionalTables()) {
+            if (state.nodes().size() > 1) {
                 tables.createOwn(current());
             }
             var _ = store.install(state.schema());

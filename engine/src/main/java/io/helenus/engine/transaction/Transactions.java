@@ -184,7 +184,7 @@ public final class Transactions {
                     var _ = completion.read(home);
                 }
                 completion.apply(record, false);
-            } catch (CqlException e) {
+            } catch (RuntimeException e) {
                 LOG.debug("Applying transaction {} is left to recovery", record.attempt(), e);
                 attempt.changes().end(false);
                 return;
@@ -208,7 +208,7 @@ public final class Transactions {
                     .execute(() -> {
                         try {
                             work.accept(new Completion(services, services.newSession()));
-                        } catch (CqlException e) {
+                        } catch (RuntimeException e) { // also when the node shuts down
                             LOG.debug("Cleaning up after a transaction is left to recovery", e);
                         } finally {
                             ticket.leave();
