@@ -42,6 +42,7 @@ class ClusterQueryTest {
                     "indexes.cql",
                     "partitions.cql",
                     "selects.cql",
+                    "transactions.cql",
                     "view_rows.cql",
                     "counter.script");
 

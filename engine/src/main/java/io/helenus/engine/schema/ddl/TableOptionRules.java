@@ -50,6 +50,10 @@ final class TableOptionRules {
         }
         if (options.transactionalMode() != TransactionalMode.OFF) {
             requireNoView(table, TransactionalMode.OPTION);
+            if (table.isCounter()) {
+                throw CqlException.invalid(
+                        "Cannot enable transactions on counter table %s".formatted(table));
+            }
         }
         if (options.conflictResolution() != ConflictResolution.TIMESTAMP) {
             requireNoView(table, ConflictResolution.OPTION);

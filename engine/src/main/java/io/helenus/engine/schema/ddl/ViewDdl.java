@@ -1,5 +1,6 @@
 package io.helenus.engine.schema.ddl;
 
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.cql.ast.ClusteringOrder;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
@@ -114,6 +115,10 @@ final class ViewDdl {
             throw CqlException.invalid("Materialized views are not supported on counter tables");
         }
         SiblingTableRules.refuse(base, "materialized views");
+        if (base.options().transactionalMode() != TransactionalMode.OFF) {
+            throw CqlException.invalid(
+                    "Materialized views are not supported on tables with transactional_mode = 'full'");
+        }
         if (base.isCompact()) {
             throw CqlException.invalid(
                     "Materialized views are not supported on COMPACT STORAGE tables");
@@ -191,7 +196,14 @@ final class ViewDdl {
 
     /// Refuses options with which the views of a table would not get all of its changes.
     static void requireGrace(KeyspaceSchema keyspace, TableSchema table, TableOptions options) {
-        if (options.gcGraceSeconds() == 0 && !keyspace.viewsOf(table).isEmpty()) {
+        if (keyspace.viewsOf(table).isEmpty()) {
+            return;
+        }
+        if (options.transactionalMode() != TransactionalMode.OFF) {
+            throw CqlException.invalid(
+                    "Cannot enable transactions on table %s, which has materialized views".formatted(table));
+        }
+        if (options.gcGraceSeconds() == 0) {
             throw CqlException.invalid(
                     "Cannot alter gc_grace_seconds of the base table of a materialized view to 0, since this value is used to TTL undelivered updates. Setting gc_grace_seconds too low might cause undelivered updates to expire before being replayed.");
         }

@@ -1,0 +1,64 @@
+package io.helenus.engine.query.transaction;
+
+import io.helenus.cql.ast.ComparisonOperator;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.types.CqlType;
+import org.jspecify.annotations.Nullable;
+
+/// One condition of a transaction's `IF`. Immutable.
+public sealed interface TransactionCondition {
+    /// @param evaluation has the rows of the `LET`s
+    boolean holds(Evaluation evaluation);
+
+    /// `row IS [NOT] NULL`
+    record RowExists(int row, boolean expected) implements TransactionCondition {
+        @Override
+        public boolean holds(Evaluation evaluation) {
+            return evaluation.references().exists(row) == expected;
+        }
+    }
+
+    /// `term IS [NOT] NULL`
+    record HasValue(ValueTerm term, boolean expected) implements TransactionCondition {
+        @Override
+        public boolean holds(Evaluation evaluation) {
+            return (value(term, evaluation) != null) == expected;
+        }
+    }
+
+    /// A comparison with null is false for every operator, unlike in an LWT.
+    record Comparison(ValueTerm left, ComparisonOperator operator, ValueTerm right, CqlType type)
+            implements TransactionCondition {
+        @Override
+        public boolean holds(Evaluation evaluation) {
+            byte[] first = value(left, evaluation);
+            byte[] second = value(right, evaluation);
+            if (first == null || second == null) {
+                return false;
+            }
+            int order = type.compare(first, second);
+            return switch (operator) {
+                case EQ -> order == 0;
+                case NE -> order != 0;
+                case LT -> order < 0;
+                case LE -> order <= 0;
+                case GT -> order > 0;
+                case GE -> order >= 0;
+                case CONTAINS, CONTAINS_KEY, LIKE ->
+                        throw new IllegalStateException("The grammar has no " + operator + " here");
+            };
+        }
+    }
+
+    private static byte @Nullable [] value(ValueTerm term, Evaluation evaluation) {
+        Slice slice = new Slice();
+        term.evaluate(evaluation, slice);
+        if (slice.isUnset()) {
+            throw CqlException.invalid("Invalid 'unset' value in condition");
+        }
+        return slice.copy();
+    }
+}

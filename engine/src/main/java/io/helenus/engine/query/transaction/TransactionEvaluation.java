@@ -1,0 +1,247 @@
+package io.helenus.engine.query.transaction;
+
+import static io.helenus.engine.query.value.Evaluation.requireRoom;
+
+import io.helenus.engine.coordinator.read.ReadCommand;
+import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.query.MutationCollector;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.StoredValueReader;
+import io.helenus.engine.query.plan.WhereClause;
+import io.helenus.engine.query.plan.Workspace;
+import io.helenus.engine.query.plan.WriteTimes;
+import io.helenus.engine.query.select.SelectExecution;
+import io.helenus.engine.query.select.SelectPlan;
+import io.helenus.engine.query.transaction.Participants.Partition;
+import io.helenus.engine.query.transaction.TransactionPlan.Let;
+import io.helenus.engine.query.transaction.TransactionPlan.Read;
+import io.helenus.engine.query.transaction.TransactionPlan.Write;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.tracing.Trace;
+import io.helenus.engine.transaction.Participant;
+import io.helenus.engine.transaction.RequestToken;
+import io.helenus.engine.transaction.Snapshot;
+import io.helenus.engine.transaction.Transaction;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.query.plan.StoredValues;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// A plan with the values of one request, as the protocol evaluates it. Its result is the row count and the rows
+/// without metadata, which is the same in every protocol version and so can be stored with a request token.
+final class TransactionEvaluation implements Transaction {
+    /// Result kind, flags and column count of a result without metadata.
+    private static final int HEADER_BYTES = 3 * Integer.BYTES;
+
+    /// One statement's write to one partition.
+    ///
+    /// @param rank how many earlier statements write to that partition
+    private record Step(Write write, Partition partition, int rank) {}
+
+    private final TransactionPlan plan;
+    private final long schemaEpoch;
+    private final Request request;
+    private final Workspace workspace;
+    private final SelectExecution select;
+    private final MutationCollector collector;
+    private final Predicate<TableSchema> mayUnmask;
+    private final @Nullable RequestToken token;
+    private final Participants partitions = new Participants();
+    private final List<Step> steps = new ArrayList<>();
+    private final List<Participant> participants;
+    private final ByteWriter page = new ByteWriter();
+
+    /// @param request asks for one page without metadata
+    TransactionEvaluation(
+            TransactionPlan plan,
+            long schemaEpoch,
+            Request request,
+            TransactionRunner.Buffers buffers,
+            Predicate<TableSchema> mayUnmask,
+            @Nullable RequestToken token) {
+        this.plan = plan;
+        this.schemaEpoch = schemaEpoch;
+        this.request = request;
+        this.mayUnmask = mayUnmask;
+        this.token = token;
+        workspace = buffers.workspace();
+        select = buffers.select();
+        collector = buffers.collector();
+        for (Let let : plan.lets()) {
+            SelectPlan read = let.read().plan();
+            if (!read.where().clustering().isOneRow() && select.limit(read.limit()) != 1) {
+                throw TransactionAnalyzer.notOneRow(let.name());
+            }
+            declare(let.read());
+        }
+        Read returning = plan.select();
+        if (returning != null) {
+            declare(returning);
+        }
+        plan.writes().forEach(this::declare);
+        participants = partitions.finish();
+    }
+
+    private void declare(Read read) {
+        WhereClause where = read.plan().where();
+        var _ =
+                partitions.add(
+                        read.table(),
+                        read.plan().table(),
+                        where.partitionPrefixes(workspace),
+                        where.rows(workspace));
+    }
+
+    private void declare(Write write) {
+        for (Partition partition :
+                partitions.add(
+                        write.table(),
+                        write.plan().table(),
+                        write.plan().partitionPrefixes(workspace),
+                        write.plan().rows(workspace))) {
+            steps.add(new Step(write, partition, partition.writes++));
+        }
+    }
+
+    Participants partitions() {
+        return partitions;
+    }
+
+    @Override
+    public List<Participant> participants() {
+        return participants;
+    }
+
+    @Override
+    public boolean isReadOnly() {
+        return steps.isEmpty();
+    }
+
+    @Override
+    public @Nullable RequestToken token() {
+        return token;
+    }
+
+    @Override
+    public Evaluation evaluate(Snapshot snapshot) {
+        var evaluation = workspace.evaluation;
+        evaluation.start(
+                evaluation.values(), evaluation.timestampMicros(), evaluation.nowSeconds());
+        LetValues values = new LetValues();
+        LetValues shown = new LetValues();
+        for (Let let : plan.lets()) {
+            SelectPlan real = let.read().plan();
+            byte[] visible = readVisible(let.read(), snapshot);
+            int columns = real.selectors().size();
+            shown.add(visible, columns);
+            // Real values are computed only with permission, because an error may quote them.
+            boolean differs = let.usesMasked() && !mayUnmask.test(real.table());
+            values.add(differs ? read(let.read(), real, snapshot) : visible, columns);
+        }
+        Read returning = plan.select();
+        byte[] rows = returning == null ? null : readVisible(returning, snapshot);
+        evaluation.references(values);
+        boolean holds = true;
+        for (TransactionCondition condition : plan.conditions()) {
+            holds &= condition.holds(evaluation);
+        }
+        if (!plan.conditions().isEmpty()) {
+            String outcome = holds ? "hold" : "do not hold";
+            Trace.tell(() -> "The conditions of the transaction " + outcome);
+        }
+        return new Evaluation(
+                rows == null ? returned(shown, holds) : rows,
+                holds && !steps.isEmpty() ? write(snapshot) : null);
+    }
+
+    private byte[] readVisible(Read read, Snapshot snapshot) {
+        SelectPlan masked = read.masked();
+        return read(
+                read,
+                masked == null || mayUnmask.test(masked.table()) ? read.plan() : masked,
+                snapshot);
+    }
+
+    private byte[] read(Read read, SelectPlan variant, Snapshot snapshot) {
+        ReadCommand command = select.begin(variant, request, read.table(), true);
+        try (RowAccess rows = partitions.open(command, snapshot)) {
+            if (!select.execute(rows, page.clear())) {
+                throw new IllegalStateException("A read that may block has no budget");
+            }
+        }
+        return Arrays.copyOfRange(page.array(), HEADER_BYTES, page.length());
+    }
+
+    private byte[] returned(LetValues shown, boolean holds) {
+        page.clear().writeInt(1);
+        for (TransactionPlan.Returned column : plan.returned()) {
+            byte[] value =
+                    switch (column) {
+                        case TransactionPlan.Applied _ -> new byte[] {(byte) (holds ? 1 : 0)};
+                        case TransactionPlan.Reference(int row, int index) ->
+                                shown.value(row, index);
+                    };
+            page.writeInt(value == null ? -1 : value.length);
+            if (value != null) {
+                page.writeBytes(value);
+            }
+            requireRoom(page.length());
+        }
+        return page.toArray();
+    }
+
+    private MutationBatch write(Snapshot snapshot) {
+        int lastRank = 0;
+        for (Step step : steps) {
+            lastRank = Math.max(lastRank, step.rank);
+        }
+        long first = snapshot.timestamp(0);
+        if (lastRank > 0) { // later transactions must exceed the timestamps of all ranks
+            first = snapshot.timestamp(first + lastRank - 1) - lastRank;
+        }
+        long nowSeconds = workspace.evaluation.nowSeconds();
+        WriteTimes times = new WriteTimes();
+        collector.start(schemaEpoch);
+        for (Step step : steps) {
+            collector.into(step.write.table());
+            workspace.stored = step.write.plan().readsFirst() ? stored(step, snapshot) : null;
+            step.write
+                    .plan()
+                    .executeDecided(
+                            workspace,
+                            step.partition.prefix,
+                            first + step.rank,
+                            nowSeconds,
+                            times,
+                            collector);
+        }
+        return collector.finish();
+    }
+
+    private StoredValues stored(Step step, Snapshot snapshot) {
+        StoredValues stored =
+                new StoredValueReader(
+                        command -> partitions.open(command, snapshot),
+                        step.write.table(),
+                        workspace.evaluation.nowSeconds());
+        if (step.rank == 0) {
+            return stored;
+        }
+        byte[] prefix = step.partition.prefix;
+        int keyAt = RowKeys.PARTITION_KEY_OFFSET;
+        MutationWriter earlier =
+                collector.partition(
+                        step.write.plan().table(),
+                        RowKeys.token(prefix, 0),
+                        prefix,
+                        keyAt,
+                        prefix.length - keyAt);
+        return new PendingValues(stored, earlier.finish());
+    }
+}

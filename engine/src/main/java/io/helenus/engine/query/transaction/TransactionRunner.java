@@ -1,0 +1,162 @@
+package io.helenus.engine.query.transaction;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.helenus.engine.auth.Authorizer;
+import io.helenus.engine.auth.Permission;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.MutationCollector;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.access.DataPermissions;
+import io.helenus.engine.query.plan.Workspace;
+import io.helenus.engine.query.result.ResultKind;
+import io.helenus.engine.query.result.ResultMetadata;
+import io.helenus.engine.query.select.SelectExecution;
+import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.ratelimit.PartitionAdmission;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.tracing.Trace;
+import io.helenus.engine.transaction.RequestToken;
+import io.helenus.engine.transaction.TransactionResult;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Executes transaction plans for authorized requests. Any thread that may block.
+public final class TransactionRunner {
+    private static final int TOKEN_BYTES_MAX = 128;
+
+    /// Each attempt repeats the warnings of its reads.
+    private static final int WARNINGS_MAX = 16;
+
+    /// The buffers of the request's worker; the workspace's evaluation has the request's values.
+    public record Buffers(
+            Workspace workspace, SelectExecution select, MutationCollector collector) {}
+
+    private final Coordinator coordinator;
+    private final PartitionAdmission admission;
+    private final Authorizer authorizer;
+
+    public TransactionRunner(
+            Coordinator coordinator, PartitionAdmission admission, Authorizer authorizer) {
+        this.coordinator = coordinator;
+        this.admission = admission;
+        this.authorizer = authorizer;
+    }
+
+    /// Returns when the transaction has committed, with the response in `body`.
+    public void run(
+            TransactionPlan plan,
+            String text,
+            long schemaEpoch,
+            Request request,
+            Buffers buffers,
+            ByteWriter body) {
+        if (request.pagingState != null) {
+            throw CqlException.invalid("A transaction has one page and takes no paging state");
+        }
+        if (request.guardrails != null && !plan.writes().isEmpty()) {
+            request.guardrails.writeAt(request.consistency);
+        }
+        boolean skipMetadata = request.skipMetadata;
+        byte[] knownMetadata = request.resultMetadataId;
+        request.skipMetadata = true;
+        request.resultMetadataId = null;
+        request.pageSize = 0;
+        TransactionEvaluation transaction =
+                new TransactionEvaluation(
+                        plan,
+                        schemaEpoch,
+                        request,
+                        buffers,
+                        table -> mayUnmask(request.client, table),
+                        requestToken(plan, text, request.client, buffers.workspace()));
+        admit(transaction.partitions(), buffers.workspace().evaluation.timestampMicros());
+        Trace.tell(() ->
+                "Executing a transaction over %d partitions"
+                        .formatted(transaction.participants().size()));
+        TransactionResult result = coordinator.transactions().execute(transaction);
+        request.trimWarnings(WARNINGS_MAX);
+        if (result.isReplay()) {
+            request.warn(
+                    "A transaction with this request token has already committed; this is its result");
+        }
+        ResultMetadata metadata = plan.metadata();
+        if (metadata == null) {
+            body.writeInt(ResultKind.VOID);
+            return;
+        }
+        boolean hasChanged = knownMetadata != null && !Arrays.equals(knownMetadata, metadata.id());
+        body.writeInt(ResultKind.ROWS);
+        metadata.write(
+                body,
+                request.protocolVersion,
+                skipMetadata && !hasChanged,
+                null,
+                hasChanged ? metadata.id() : null);
+        body.writeBytes(result.result());
+    }
+
+    private boolean mayUnmask(ClientState client, TableSchema table) {
+        return !authorizer.checksPermissions()
+                || client.isInternal()
+                || authorizer.allows(
+                        client.role(), Permission.UNMASK, DataPermissions.resource(table));
+    }
+
+    /// A transaction counts once for each partition: as a write if it may write there, otherwise as a read.
+    private void admit(Participants partitions, long micros) {
+        for (Participants.Partition partition : partitions.all()) {
+            if (partition.writes > 0) {
+                admission.admitConditional(partition.table, partition.prefix, micros);
+            } else {
+                admission.admitRead(partition.table, partition.prefix, micros);
+            }
+        }
+    }
+
+    /// A retry must have the same text, tables and values, but may have another timeout. It must also have the same role
+    /// and result columns, because it gets the stored rows.
+    private static @Nullable RequestToken requestToken(
+            TransactionPlan plan, String text, ClientState client, Workspace workspace) {
+        ValueTerm term = plan.requestToken();
+        if (term == null) {
+            return null;
+        }
+        Slice token = workspace.slice;
+        term.evaluate(workspace.evaluation, token);
+        if (token.isUnset()) {
+            return null;
+        }
+        if (token.length() <= 0 || token.length() > TOKEN_BYTES_MAX) {
+            throw CqlException.invalid(
+                    "A request token must have 1 to %d bytes, but %s"
+                            .formatted(
+                                    TOKEN_BYTES_MAX,
+                                    token.isNull() ? "is null" : "has " + token.length()));
+        }
+        ByteWriter identity = new ByteWriter();
+        ResultMetadata.writeString(identity, Objects.requireNonNullElse(client.role(), ""));
+        for (ReplicatedTable table : plan.tables()) {
+            identity.writeLong(table.id().getMostSignificantBits());
+            identity.writeLong(table.id().getLeastSignificantBits());
+        }
+        ResultMetadata metadata = plan.metadata();
+        identity.writeBytes(metadata == null ? ResultMetadata.ofNoRows() : metadata.id());
+        BoundValues values = workspace.evaluation.values();
+        for (int i = 0; i < values.count(); i++) {
+            if (i != plan.timeoutMarker()) {
+                identity.writeInt(values.length(i));
+                identity.writeBytes(values.array(), values.offset(i), Math.max(0, values.length(i)));
+            }
+        }
+        identity.writeBytes(text.getBytes(UTF_8));
+        return new RequestToken(Objects.requireNonNull(token.copy()), identity.toArray());
+    }
+}
