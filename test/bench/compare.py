@@ -33,6 +33,7 @@ OPERATIONS = {
     "latest20": "newest 20 rows of a partition",
     "counter": "counter increment",
     "lwt": "lightweight transaction",
+    "transaction": "transaction",
 }
 PERCENTILES = ("p50", "p99", "p99.9", "p99.99", "max")
 UNCACHED = "-uncached"
@@ -201,6 +202,8 @@ def cpu_rows(runs: list[Result]) -> dict[str, Row]:
         name, label = OPERATIONS.get(run["workload"]), run["label"]
         if name is None or cpu(run) <= 0:
             continue
+        if "transaction-size" in run["settings"]:
+            name += f" over {run['settings']['transaction-size']} partitions"
         if run["rate"]:
             name += f", {run['rate']:,}/s"
         rows.setdefault(name, {}).setdefault(label, []).append(run)

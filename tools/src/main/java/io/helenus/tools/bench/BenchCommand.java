@@ -57,6 +57,7 @@ import picocli.CommandLine.Parameters;
             "  latest20    read the newest 20 rows of one of these partitions",
             "  counter     increment counters",
             "  lwt         lightweight transactions without contention",
+            "  transaction transactions over --transaction-size partitions, without contention",
             "",
             "With --profile, the workloads are load, mixed and the names of its queries.",
             ""

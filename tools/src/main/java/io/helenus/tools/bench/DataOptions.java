@@ -15,6 +15,7 @@ final class DataOptions {
     private static final long ROWS_MAX = 1_000_000_000_000L;
     private static final int VALUE_BYTES_MAX = 16 << 20;
     private static final int REPLICAS_MAX = 100;
+    private static final int TRANSACTION_SIZE_MAX = 100;
 
     @Option(
             names = "--profile",
@@ -81,6 +82,12 @@ final class DataOptions {
             description = "The share of reads in 'mixed' (default: ${DEFAULT-VALUE}).")
     int readPercent = 50;
 
+    @Option(
+            names = "--transaction-size",
+            paramLabel = "N",
+            description = "The partitions of a 'transaction' (default: ${DEFAULT-VALUE}).")
+    int transactionSize = 2;
+
     @Option(names = "--no-check", description = "Do not compare results with what was written.")
     boolean skipsChecks;
 
@@ -90,6 +97,7 @@ final class DataOptions {
         Quantities.checkRange("--first-row", firstRow, 0, ROWS_MAX);
         Quantities.checkRange("--value-size", valueBytes, CheckedValues.BYTES_MIN, VALUE_BYTES_MAX);
         Quantities.checkRange("--read-percent", readPercent, 0, 100);
+        Quantities.checkRange("--transaction-size", transactionSize, 1, TRANSACTION_SIZE_MAX);
         if (partitions != null) {
             Quantities.checkRange("--partitions", partitions, 1, Integer.MAX_VALUE);
         }
@@ -106,7 +114,7 @@ final class DataOptions {
     DataShape shape() {
         int series = partitions == null ? 1_000 : partitions.intValue();
         return new DataShape(
-                firstRow, rows, valueBytes, series, distribution, readPercent, !skipsChecks);
+                firstRow, rows, valueBytes, series, distribution, readPercent, transactionSize, !skipsChecks);
     }
 
     /// The values of the options that only some workloads read, by name.
@@ -118,6 +126,7 @@ final class DataOptions {
         values.put("--value-size", Integer.toString(valueBytes));
         values.put("--distribution", distribution.name().toLowerCase(Locale.ROOT));
         values.put("--read-percent", Integer.toString(readPercent));
+        values.put("--transaction-size", Integer.toString(transactionSize));
         return values;
     }
 }

@@ -65,7 +65,7 @@ final class BenchTest {
 
         BenchRun run =
                 bench(
-                        "load write read mixed scan verify timeseries latest20 counter lwt -k standard --rows 50 --first-row 1k"
+                        "load write read mixed scan verify timeseries latest20 counter transaction lwt -k standard --rows 50 --first-row 1k"
                                 + " --partitions 3 --page-size 10 --requests 60 --warmup 0 --concurrency 4",
                         "--server-pid",
                         Long.toString(ProcessHandle.current().pid()),
@@ -79,7 +79,7 @@ final class BenchTest {
         assertThat(run.out())
                 .contains("verify, 1 in flight: 50 rows in", "lwt, 4 in flight: 60 requests in");
         List<RunResult> runs = ResultFile.read(results);
-        assertThat(runs).hasSize(10);
+        assertThat(runs).hasSize(11);
         assertThat(runs.getLast().byOperation().values())
                 .hasSize(2)
                 .allMatch(each -> each.count() > 0);

@@ -8,6 +8,7 @@ import java.util.function.LongSupplier;
 /// @param rows the number of their keys
 /// @param partitions of the time series
 /// @param readPercent of the mixed workload
+/// @param transactionSize the partitions of one transaction
 /// @param checks whether responses are compared with what was written
 public record DataShape(
         long firstRow,
@@ -16,6 +17,7 @@ public record DataShape(
         int partitions,
         Distribution distribution,
         int readPercent,
+        int transactionSize,
         boolean checks) {
 
     LongSupplier keys() {

@@ -16,7 +16,8 @@ public enum StandardWorkload {
     TIMESERIES("--partitions", "--value-size"),
     LATEST20("--partitions", "--value-size", "--distribution"),
     COUNTER("--rows", "--first-row", "--distribution"),
-    LWT;
+    LWT,
+    TRANSACTION("--transaction-size");
 
     @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable
     private final Set<String> dataOptions;
@@ -51,6 +52,7 @@ public enum StandardWorkload {
             case LATEST20 -> new TimeSeriesTable(keyspace, shape).newestRows();
             case COUNTER -> new CounterWorkload(keyspace, shape);
             case LWT -> new LwtWorkload(keyspace, shape);
+            case TRANSACTION -> new TransactionWorkload(keyspace, shape);
         };
     }
 }

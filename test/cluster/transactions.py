@@ -1,0 +1,220 @@
+#!/usr/bin/python3
+"""Transfers money between five accounts on three secure nodes, while nodes are killed and paused.
+
+There is one bank at RF 3 with 16 clients and one at RF 2 with 4. A client repeats a transfer with its request
+token until it gets a result, and sometimes once more. The script fails unless every read sees the same total,
+every client makes progress whenever its bank has a quorum, and the final balances are the sum of the applied
+transfers. Needs python3-cassandra.
+
+    test/cluster/transactions.py [ADDRESS_PREFIX]      (default: 127.0.46.)
+"""
+
+import collections
+import configparser
+import itertools
+import logging
+import os
+import random
+import ssl
+import subprocess
+import sys
+import tempfile
+import threading
+import time
+import uuid
+import warnings
+from collections.abc import Callable
+from concurrent.futures import Future, ThreadPoolExecutor
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any
+
+from cassandra import OperationTimedOut, RequestExecutionException
+from cassandra.auth import PlainTextAuthProvider
+from cassandra.cluster import Cluster, NoHostAvailable
+from cassandra.connection import ConnectionException
+from cassandra.policies import ConstantReconnectionPolicy, FallthroughRetryPolicy, RoundRobinPolicy
+
+warnings.filterwarnings("ignore")
+logging.getLogger("cassandra").setLevel(logging.CRITICAL)
+
+HELENUS = Path(__file__).resolve().parents[2] / "tools/bin/helenus"
+PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.46."
+NODES = [f"{PREFIX}{number}" for number in (1, 2, 3)]
+ACCOUNTS = range(5)
+OPENING_BALANCE = 100
+PHASE_SECONDS = 2
+ATTEMPT_SECONDS = 3
+DEADLINE_SECONDS = 120
+RETRIED = (RequestExecutionException, OperationTimedOut, NoHostAvailable, ConnectionException)
+BEGIN = time.monotonic()
+
+TRANSFER = """
+    BEGIN TRANSACTION USING REQUEST TOKEN :request
+      LET payer = (SELECT balance FROM {table} WHERE id = :payer);
+      SELECT applied(), payer.balance;
+      IF payer.balance >= :amount THEN
+        UPDATE {table} SET balance = balance - :amount WHERE id = :payer;
+        UPDATE {table} SET balance = balance + :amount WHERE id = :payee;
+      END IF
+    COMMIT TRANSACTION"""
+READ_ALL = "BEGIN TRANSACTION {lets} SELECT {references}; COMMIT TRANSACTION"
+
+
+def say(text: str) -> None:
+    print(f"{time.monotonic() - BEGIN:5.1f} s  {text}", flush=True)
+
+
+def cluster(work: str, *arguments: str) -> None:
+    command = [str(HELENUS), "cluster", *arguments, "--data", f"{work}/cluster"]
+    done = subprocess.run(command, capture_output=True, text=True, timeout=240, env=os.environ | {"HOME": work})
+    assert done.returncode == 0, (command, done.stdout, done.stderr)
+
+
+def connect(security: Path, username: str = "", password: str = "") -> Any:
+    """Logs in as the superuser by default."""
+    credentials = configparser.ConfigParser(interpolation=None)
+    credentials.read(security / "credentials")
+    login = credentials["PlainTextAuthProvider"]
+    context = ssl.create_default_context(cafile=security / "ca.pem")
+    context.check_hostname = False
+    session = Cluster(
+        NODES,
+        ssl_context=context,
+        auth_provider=PlainTextAuthProvider(username or login["username"], password or login["password"]),
+        load_balancing_policy=RoundRobinPolicy(),
+        default_retry_policy=FallthroughRetryPolicy(),
+        reconnection_policy=ConstantReconnectionPolicy(0.5, None),
+        protocol_version=4,
+        connect_timeout=60,
+        control_connection_timeout=60,
+    ).connect(wait_for_all_pools=True)
+    session.default_timeout = 60
+    return session
+
+
+class Bank:
+    def __init__(self, session: Any, replicas: int, clients: int) -> None:
+        self.session, self.name = session, f"RF {replicas}"
+        table = f"rf{replicas}.accounts"
+        self.transfer = session.prepare(TRANSFER.format(table=table))
+        self.read_all = session.prepare(READ_ALL.format(
+            lets=" ".join(f"LET a{i} = (SELECT * FROM {table} WHERE id = {i});" for i in ACCOUNTS),
+            references=", ".join(f"a{i}.balance AS b{i}" for i in ACCOUNTS)))
+        self.read_in = session.prepare(f"SELECT balance FROM {table} WHERE id IN ?")
+        self.hosts = session.cluster.metadata.all_hosts()
+        self.lock = threading.Lock()
+        self.expected = [OPENING_BALANCE for _ in ACCOUNTS]
+        self.events: collections.Counter[str] = collections.Counter()
+        self.tasks: list[Callable[[], None]] = [self.transfer_once] * clients + [self.audit_once]
+        self.completed = [0 for _ in self.tasks]
+        for account in ACCOUNTS:
+            self.execute(f"INSERT INTO {table} (id, balance) VALUES (%s, %s)", [account, OPENING_BALANCE])
+
+    def count(self, event: str) -> None:
+        with self.lock:
+            self.events[event] += 1
+
+    def execute(self, statement: Any, values: Any = ()) -> list[Any]:
+        """Tries one node after the other until there is a result."""
+        deadline = time.monotonic() + DEADLINE_SECONDS
+        for attempt in itertools.count(random.randrange(len(self.hosts))):
+            host = self.hosts[attempt % len(self.hosts)]
+            try:
+                return list(self.session.execute(statement, values, timeout=ATTEMPT_SECONDS, host=host))
+            except RETRIED as error:
+                assert time.monotonic() < deadline, f"{self.name}: no result in {DEADLINE_SECONDS} s: {error!r}"
+                self.count(type(error).__name__)
+                time.sleep(0.05)
+        raise AssertionError
+
+    def transfer_once(self) -> None:
+        payer, payee = random.choices(ACCOUNTS, k=2)
+        amount = random.randint(1, OPENING_BALANCE // 2)
+        values = {"request": str(uuid.uuid4()), "payer": payer, "payee": payee, "amount": amount}
+        [(applied, balance)] = self.execute(self.transfer, values)
+        assert balance >= 0 and applied == (balance >= amount), (self.name, values, applied, balance)
+        if random.random() < 0.1:
+            repeated = self.execute(self.transfer, values)
+            assert repeated == [(applied, balance)], (self.name, values, applied, balance, repeated)
+            self.count("repeated")
+        self.count("applied" if applied else "declined")
+        with self.lock:
+            self.expected[payer] -= amount * applied
+            self.expected[payee] += amount * applied
+
+    def balances(self) -> list[int]:
+        return list(self.execute(self.read_all)[0])
+
+    def audit_once(self) -> None:
+        for balances in self.balances(), [row.balance for row in self.execute(self.read_in, [list(ACCOUNTS)])]:
+            assert sum(balances) == OPENING_BALANCE * len(ACCOUNTS), f"{self.name}: a read saw {balances}"
+            self.count("reads")
+
+    def repeat(self, task: int, stop: threading.Event) -> None:
+        while not stop.is_set():
+            self.tasks[task]()
+            self.completed[task] += 1
+
+
+def await_progress(phase: str, banks: list[Bank], running: list[Future[None]]) -> None:
+    """Waits until each client and auditor has begun and completed a task in this phase."""
+    before = [list(bank.completed) for bank in banks]
+    deadline = time.monotonic() + DEADLINE_SECONDS
+    time.sleep(PHASE_SECONDS)
+    while True:
+        for future in running:
+            if future.done():
+                future.result()
+        done = [[now - then for now, then in zip(bank.completed, old)] for bank, old in zip(banks, before)]
+        if min(map(min, done)) >= 2:
+            break
+        assert time.monotonic() < deadline, f"{phase}: some clients make no progress: {done}"
+        time.sleep(0.1)
+    say(phase + ": " + "; ".join(f"{bank.name}, {min(each[:-1])} to {max(each[:-1])} transfers per client"
+                                 for bank, each in zip(banks, done)))
+
+
+def create_schema(session: Any, password: str) -> None:
+    session.execute("CREATE ROLE teller WITH LOGIN = true AND PASSWORD = %s", [password])
+    for replicas in 3, 2:
+        session.execute(f"CREATE KEYSPACE rf{replicas} WITH replication = "
+                        f"{{'class': 'NetworkTopologyStrategy', 'dc1': {replicas}}}")
+        session.execute(f"CREATE TABLE rf{replicas}.accounts (id int PRIMARY KEY, balance bigint) "
+                        "WITH transactional_mode = 'full'")
+        session.execute(f"GRANT SELECT, MODIFY ON rf{replicas}.accounts TO teller")
+
+
+def main() -> None:
+    with ExitStack() as cleanup:
+        work = cleanup.enter_context(tempfile.TemporaryDirectory())
+        cleanup.callback(cluster, work, "stop")
+        cluster(work, "start", "--secure", "--nodes", "dc1:3", "--first-address", NODES[0])
+        security, password = Path(work, "cluster/security"), os.urandom(12).hex()
+        superuser = connect(security)
+        with superuser.cluster:
+            create_schema(superuser, password)
+        session = connect(security, "teller", password)
+        cleanup.callback(session.cluster.shutdown)
+        banks = [Bank(session, 3, clients=16), Bank(session, 2, clients=4)]
+        stop = threading.Event()
+        cleanup.callback(stop.set)
+        threads = ThreadPoolExecutor(sum(len(bank.tasks) for bank in banks))
+        running = [threads.submit(bank.repeat, task, stop) for bank in banks for task in range(len(bank.tasks))]
+
+        await_progress("all nodes up", banks, running)
+        for node, fault, remedy in (NODES[1], "kill", "restart"), (NODES[2], "pause", "resume"):
+            cluster(work, fault, node)
+            await_progress(f"after {fault}", banks[:1], running)  # RF 2 has no quorum
+            cluster(work, remedy, node)
+            await_progress(f"after {remedy}", banks, running)
+        stop.set()
+        for future in running:
+            future.result()
+        for bank in banks:
+            assert bank.balances() == bank.expected, (bank.name, bank.balances(), bank.expected)
+            say(f"{bank.name}: the balances match the results; {dict(bank.events)}")
+
+
+if __name__ == "__main__":
+    main()
