@@ -3,6 +3,7 @@ package io.helenus.engine.query;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.prefetch.PrefetchTarget;
 import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.engine.query.term.ColumnSpec;
@@ -167,6 +168,10 @@ final class PreparedStatement implements RequestHandler.Prepared {
             case Statement.Batch batch ->
                     batch.writes().stream()
                             .map(write -> write.plan().table().id())
+                            .collect(Collectors.toUnmodifiableSet());
+            case Statement.Transaction(var plan) ->
+                    plan.tables().stream()
+                            .map(ReplicatedTable::id)
                             .collect(Collectors.toUnmodifiableSet());
             case Statement.Explain explain -> tableIds(explain.statement());
             case Statement.Truncate truncate -> Set.of(truncate.table().id());

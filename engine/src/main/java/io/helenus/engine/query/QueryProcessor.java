@@ -38,6 +38,8 @@ import io.helenus.engine.query.sharing.ReadFollower;
 import io.helenus.engine.query.sharing.ReadLeader;
 import io.helenus.engine.query.sharing.SharedReads;
 import io.helenus.engine.query.timeout.RequestLimits;
+import io.helenus.engine.query.transaction.TransactionPlan;
+import io.helenus.engine.query.transaction.TransactionRunner;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.ratelimit.PartitionAdmission;
 import io.helenus.engine.replica.protocol.ReplicaFormatException;
@@ -96,6 +98,7 @@ public final class QueryProcessor implements RequestHandler {
     private final Coordinator coordinator;
     private final Preparation preparation;
     private final Writing writing;
+    private final TransactionRunner transactions;
     private final WriteClock clock;
     private final DescribeAnswer.Cluster cluster;
     private final LongSupplier wallMicros;
@@ -159,6 +162,7 @@ public final class QueryProcessor implements RequestHandler {
         meter = new RequestMeter(metrics, wallMicros);
         admission = new PartitionAdmission(coordinator.rateLimiter(), metrics.topPartitions());
         writing = new Writing(coordinator, new DiskWorkers(), wallMicros, clock, meter, admission);
+        transactions = new TransactionRunner(coordinator, admission, authorizer);
         newWorker =
                 slot ->
                         new Worker(
@@ -376,6 +380,11 @@ public final class QueryProcessor implements RequestHandler {
                 admit(request, millis, batch.writes(), batch.kind());
                 yield requestLimits.write(request, ioAllowed, later, attempt);
             }
+            case Statement.Transaction(var plan) -> {
+                WriteType type = plan.writes().isEmpty() ? null : WriteType.CAS;
+                requestLimits.admit(request, millis, plan.tables().getFirst().replicas(), type);
+                yield requestLimits.write(request, ioAllowed, later, attempt);
+            }
             default -> attempt.apply(later);
         };
     }
@@ -453,6 +462,10 @@ public final class QueryProcessor implements RequestHandler {
                         ioAllowed,
                         later);
             }
+            case Statement.Transaction(var plan) ->
+                    ioAllowed
+                            ? transact(worker, bound, plan, request, values, body)
+                            : Outcome.NEEDS_IO;
             case Statement.Explain explain ->
                     ioAllowed
                             ? explain(worker, bound, explain, request, values, body)
@@ -497,6 +510,26 @@ public final class QueryProcessor implements RequestHandler {
                 yield Outcome.DONE;
             }
         };
+    }
+
+    private Outcome transact(
+            Worker worker,
+            Statement.Bound bound,
+            TransactionPlan plan,
+            Request request,
+            BoundValues values,
+            ByteWriter body) {
+        long begun = wallMicros.getAsLong();
+        worker.startEvaluation(request, values, begun);
+        var buffers =
+                new TransactionRunner.Buffers(worker.workspace, worker.select, worker.collector);
+        try {
+            transactions.run(plan, bound.text(), bound.schema().epoch(), request, buffers, body);
+        } finally {
+            worker.endWrite();
+        }
+        meter.transaction(plan.tables().getFirst(), bound, request, begun);
+        return Outcome.DONE;
     }
 
     private Outcome explain(

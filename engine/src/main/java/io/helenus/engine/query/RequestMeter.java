@@ -72,6 +72,8 @@ final class RequestMeter {
             for (int i = 0; i < batch.writes().size(); i++) {
                 classifyInBatch(batch.writes().get(i), i, request);
             }
+        } else if (statement instanceof Statement.Transaction(var plan)) {
+            countIn(plan.tables().getFirst(), Operation.LWT, request);
         }
     }
 
@@ -221,6 +223,20 @@ final class RequestMeter {
     /// @param begunMicros when it came
     void conditional(int slot, ReplicatedTable table, long begunMicros) {
         table.counts(slot).add(Measure.CONDITIONAL_WRITE, wallMicros.getAsLong() - begunMicros);
+    }
+
+    /// A transaction has committed; it counts as an LWT of its first table.
+    void transaction(
+            ReplicatedTable table, Statement.Bound bound, Request request, long begunMicros) {
+        conditional(Counts.SHARED_SLOT, table, begunMicros);
+        request.elapsedMicros = wallMicros.getAsLong() - begunMicros;
+        if (slow.isSlow(request.elapsedMicros)) {
+            slow.add(
+                    withoutValues(bound.text()),
+                    request.client.remoteAddress(),
+                    request.elapsedMicros,
+                    1);
+        }
     }
 
     private static void count(int slot, ReplicatedTable table, long micros) {

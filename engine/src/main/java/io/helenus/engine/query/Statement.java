@@ -15,6 +15,7 @@ import io.helenus.engine.query.sharing.ReadIdentity.StatementKey;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.timeout.UsingTimeout;
+import io.helenus.engine.query.transaction.TransactionPlan;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.VirtualTable;
@@ -76,6 +77,14 @@ sealed interface Statement {
             implements Statement {
         public Batch {
             writes = List.copyOf(writes);
+        }
+    }
+
+    /// `BEGIN TRANSACTION`
+    record Transaction(TransactionPlan plan) implements Statement {
+        @Override
+        public @Nullable ResultMetadata resultMetadata() {
+            return plan.metadata();
         }
     }
 

@@ -42,6 +42,7 @@ import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.TypeResolver;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.timeout.UsingTimeout;
+import io.helenus.engine.query.transaction.TransactionAnalyzer;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -112,7 +113,6 @@ final class StatementBinder {
     private Statement.Bound bind(CqlStatement statement, CqlParser.Parsed parsed, String text) {
         return switch (statement) {
             case Select select when select.changes() != null -> changes(select, parsed, text);
-            case Transaction _ -> throw CqlException.invalid("Transactions are not supported");
             case Select select -> select(select, parsed, text);
             case Modification modification -> {
                 TableSchema table = table(modification.table());
@@ -136,6 +136,7 @@ final class StatementBinder {
                                 text));
             }
             case Batch batch -> batch(batch, parsed, text);
+            case Transaction transaction -> transaction(transaction, parsed, text);
             case Explain explain -> explain(explain, parsed, text);
             case AuthStatement roles -> {
                 Grants.check(roles);
@@ -244,6 +245,23 @@ final class StatementBinder {
                 access(requirement, table, parsed, text));
     }
 
+    /// It masks its results by itself, because each of its tables has its own UNMASK permission.
+    private Statement.Bound transaction(
+            Transaction transaction, CqlParser.Parsed parsed, String text) {
+        TransactionAnalyzer.Scope scope =
+                new TransactionAnalyzer.Scope(
+                        this::table, this::served, this::binder, this::allMasks);
+        TransactionAnalyzer.Analysis analysis =
+                new TransactionAnalyzer(scope, schema, parsed.bindMarkers()).analyze(transaction);
+        timeout = analysis.timeout();
+        return bound(
+                new Statement.Transaction(analysis.plan()),
+                text,
+                analysis.markers(),
+                analysis.callsUsers(),
+                new StatementAccess(analysis.requirement()));
+    }
+
     private Requirement requirement(Statement.Write write, TermBinder binder) {
         return DataPermissions.write(
                 write.plan(), schema, binder.functions().calledUserFunctions());
@@ -277,9 +295,10 @@ final class StatementBinder {
     }
 
     private Masks masks(TableSchema table) {
-        if (!appliesMasks) {
-            return Masks.NONE;
-        }
+        return appliesMasks ? allMasks(table) : Masks.NONE;
+    }
+
+    private Masks allMasks(TableSchema table) {
         UserFunctions users = new UserFunctions(schema, table.keyspace(), tables.functions());
         Masks masks = Masks.of(table, new Functions(List.of(), users));
         masksCallUsers |= masks.callUsers();

@@ -39,7 +39,12 @@ final class ToldMetadata {
     static void writeMarkers(ByteWriter out, Statement.Bound bound, int version) {
         int[] keyMarkers =
                 bound.partitionKeyMarkers().stream().mapToInt(Integer::intValue).toArray();
-        ResultMetadata.writeMarkers(out, bound.markers(), keyMarkers, version);
+        // Any partition of a transaction is good for routing, whatever its other tables are.
+        boolean routes =
+                bound.statement() instanceof Statement.Transaction
+                        || ResultMetadata.isOneTable(bound.markers());
+        ResultMetadata.writeMarkers(
+                out, bound.markers(), routes ? keyMarkers : new int[0], version);
     }
 
     /// The id that protocol v5 has for the columns of the rows. Not to be changed.

@@ -114,7 +114,14 @@ final class DataOptions {
     DataShape shape() {
         int series = partitions == null ? 1_000 : partitions.intValue();
         return new DataShape(
-                firstRow, rows, valueBytes, series, distribution, readPercent, transactionSize, !skipsChecks);
+                firstRow,
+                rows,
+                valueBytes,
+                series,
+                distribution,
+                readPercent,
+                transactionSize,
+                !skipsChecks);
     }
 
     /// The values of the options that only some workloads read, by name.

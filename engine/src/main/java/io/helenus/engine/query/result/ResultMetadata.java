@@ -28,8 +28,6 @@ public final class ResultMetadata {
     /// Protocol versions differ in which types they know.
     private static final int VERSION_MIN = 3;
 
-    private static final int[] NO_KEY = {};
-
     private static final int VERSION_MAX = 5;
 
     /// Every column repeats its whole type, however often a statement selects the same one.
@@ -51,7 +49,7 @@ public final class ResultMetadata {
         id = md5(specs[VERSION_MAX - VERSION_MIN]);
     }
 
-    static boolean isOneTable(List<ColumnSpec> columns) {
+    public static boolean isOneTable(List<ColumnSpec> columns) {
         for (ColumnSpec column : columns) {
             if (!column.keyspace().equals(columns.getFirst().keyspace())
                     || !column.table().equals(columns.getFirst().table())) {
@@ -133,9 +131,8 @@ public final class ResultMetadata {
         boolean oneTable = isOneTable(markers);
         out.writeInt(oneTable ? GLOBAL_TABLE : 0).writeInt(markers.size());
         if (protocolVersion >= 4) {
-            int[] key = oneTable ? partitionKeyMarkers : NO_KEY;
-            out.writeInt(key.length);
-            for (int marker : key) {
+            out.writeInt(partitionKeyMarkers.length);
+            for (int marker : partitionKeyMarkers) {
                 out.writeShort(marker);
             }
         }

@@ -122,7 +122,9 @@ final class LetRows {
         Term selector = selector(term, row);
         FetchedColumns fetched = new FetchedColumns(row.table, HiddenCells.NOTHING);
         CqlType type =
-                new SelectorBinder(row.table, row.binder, fetched, Masks.NONE, RowFunctions.NONE).bind(selector).type();
+                new SelectorBinder(row.table, row.binder, fetched, Masks.NONE, RowFunctions.NONE)
+                        .bind(selector)
+                        .type();
         if (!row.selectors.contains(selector)) {
             row.selectors.add(selector);
         }

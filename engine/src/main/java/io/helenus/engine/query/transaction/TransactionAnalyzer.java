@@ -204,7 +204,8 @@ public final class TransactionAnalyzer {
     private Read read(Select select, SelectPlan plan, TermBinder binder) {
         TableSchema table = plan.table();
         requirements.add(
-                DataPermissions.read(select, plan, schema, binder.functions().calledUserFunctions()));
+                DataPermissions.read(
+                        select, plan, schema, binder.functions().calledUserFunctions()));
         return new Read(
                 scope.served.apply(table),
                 plan,

@@ -153,7 +153,8 @@ public final class TransactionRunner {
         for (int i = 0; i < values.count(); i++) {
             if (i != plan.timeoutMarker()) {
                 identity.writeInt(values.length(i));
-                identity.writeBytes(values.array(), values.offset(i), Math.max(0, values.length(i)));
+                identity.writeBytes(
+                        values.array(), values.offset(i), Math.max(0, values.length(i)));
             }
         }
         identity.writeBytes(text.getBytes(UTF_8));

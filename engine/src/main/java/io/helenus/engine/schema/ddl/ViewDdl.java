@@ -1,6 +1,5 @@
 package io.helenus.engine.schema.ddl;
 
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.cql.ast.ClusteringOrder;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
@@ -16,6 +15,7 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.Properties;
+import io.helenus.engine.schema.options.TransactionalMode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +201,8 @@ final class ViewDdl {
         }
         if (options.transactionalMode() != TransactionalMode.OFF) {
             throw CqlException.invalid(
-                    "Cannot enable transactions on table %s, which has materialized views".formatted(table));
+                    "Cannot enable transactions on table %s, which has materialized views"
+                            .formatted(table));
         }
         if (options.gcGraceSeconds() == 0) {
             throw CqlException.invalid(

@@ -33,7 +33,14 @@ class RoleConformanceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"roles, false", "grants, false", "masks, false", "masks, true", "transactions, false", "transactions, true"})
+    @CsvSource({
+        "roles, false",
+        "grants, false",
+        "masks, false",
+        "masks, true",
+        "transactions, false",
+        "transactions, true"
+    })
     void respondsAsCassandra(String script, boolean prepared) throws IOException {
         assertThat(differences(script, prepared)).isEmpty();
     }
