@@ -105,6 +105,7 @@ abstract class ModuleDirections {
                                 "counter",
                                 "siblings.write",
                                 "paxos",
+                                "transaction",
                                 "repair",
                                 "view.update",
                                 "coordinator",
@@ -364,6 +365,7 @@ abstract class ModuleDirections {
                         "engine.repair",
                         "engine.schema",
                         "engine.storage",
+                        "engine.transaction",
                         "engine.transfer",
                         "engine.transport"));
     }

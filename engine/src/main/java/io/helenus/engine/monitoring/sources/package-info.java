@@ -9,7 +9,7 @@
 /// | `RequestSource` | client requests, their latencies and errors |
 /// | `TableSource` | per-table size, SSTables, read amplification and repair age |
 /// | `StorageSource` | disk, memtables, commit log, block cache, compaction |
-/// | `ClusterSource` | gossip, internode messages, hints, streaming, repair jobs, Paxos |
+/// | `ClusterSource` | gossip, internode messages, hints, streaming, repair jobs, Paxos, transactions |
 /// | `ServerSource` | the node's mode, client connections, thread pools |
 /// | [JvmSource] | memory, garbage collection, threads, CPU time, file descriptors |
 @NullMarked
