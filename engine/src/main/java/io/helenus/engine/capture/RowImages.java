@@ -4,6 +4,7 @@ import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
 import io.helenus.engine.storage.mutation.MutationWriter;
@@ -25,8 +26,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The rows that one mutation writes, before and after it. The image after is the stored row reconciled with the mutation,
-/// so a write with an old timestamp leaves it unchanged. Rows that only a range or partition deletion covers are not read:
-/// their number has no bound. One thread.
+/// so a write with an old timestamp leaves it unchanged. Rows that only a range or partition deletion covers are not read,
+/// as their number has no bound, except in a table without clustering columns. One thread.
 final class RowImages {
     /// The entries of one row by position, and the timestamp up to which a range deletion covers it.
     private static final class Row {
@@ -51,7 +52,7 @@ final class RowImages {
         this.nowSeconds = nowSeconds;
     }
 
-    /// @return null if the mutation has only range and partition deletions
+    /// @return null if the mutation names no row
     static @Nullable RowImages read(
             ReplicatedTable table,
             ByteWriter mutation,
@@ -71,6 +72,11 @@ final class RowImages {
     }
 
     private void findRows() {
+        TableStore.ChangeLog log = table.store().changeLog();
+        if (log != null && log.hasOneRowPerPartition()) {
+            stored.put(new byte[] {RowKeys.ROW_END}, new Row());
+            return;
+        }
         operations();
         for (Operation each = reader.next(); each != Operation.END; each = reader.next()) {
             if (each == Operation.ENTRY) {

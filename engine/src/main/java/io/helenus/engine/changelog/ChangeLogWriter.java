@@ -37,6 +37,11 @@ public final class ChangeLogWriter implements TableStore.ChangeLog {
     }
 
     @Override
+    public boolean hasOneRowPerPartition() {
+        return !base.hasClustering();
+    }
+
+    @Override
     public ByteWriter rowOf(byte[] mutation, int offset, int mark, int end) {
         long time = ChangeMark.time(mutation, mark);
         int expiry = (int) (TimeUnit.MICROSECONDS.toSeconds(time) + 1 + ttlSeconds);

@@ -48,6 +48,9 @@ public final class TableStore {
         /// @throws IllegalStateException if the log could not be opened
         TableStore store();
 
+        /// Whether the table has no clustering columns, so that deleting a row is deleting its partition.
+        boolean hasOneRowPerPartition();
+
         /// The mutation of the log that records a marked mutation of the table.
         ///
         /// @param mark the offset of the change mark, which reaches to `end`

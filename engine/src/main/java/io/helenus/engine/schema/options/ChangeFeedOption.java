@@ -1,6 +1,7 @@
 package io.helenus.engine.schema.options;
 
 import io.helenus.engine.error.CqlException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -118,7 +119,9 @@ public record ChangeFeedOption(
             return OFF;
         }
         History next =
-                before.isEnabled() ? before.history : new History(tableIds.get(), nowMicros, 0, 0);
+                before.isEnabled()
+                        ? before.history
+                        : new History(newLogId(tableIds), nowMicros, 0, 0);
         if (before.isEnabled() && ttlSeconds > before.ttlSeconds) {
             boolean isStillShort =
                     next.shortTtlUntilMicros > nowMicros - micros(withGrace(before.ttlSeconds));
@@ -134,6 +137,11 @@ public record ChangeFeedOption(
                             nowMicros + PROPAGATION_MICROS);
         }
         return new ChangeFeedOption(ttlSeconds, preimage, postimage, next);
+    }
+
+    /// Differs from the table's own id also where the supplier repeats itself, as that of an offline schema does.
+    private static UUID newLogId(Supplier<UUID> tableIds) {
+        return UUID.nameUUIDFromBytes((OPTION + tableIds.get()).getBytes(StandardCharsets.UTF_8));
     }
 
     public boolean isEnabled() {
