@@ -32,7 +32,7 @@ public final class Logins {
         System.exit(0);
     }
 
-    private static CqlSessionBuilder builder(
+    static CqlSessionBuilder builder(
             String host, String user, String password, String authority, String certificate, String key)
             throws IOException {
         // With the address as its name, the driver verifies that instead of a reverse lookup.

@@ -526,6 +526,10 @@ func main() {
 		tryLogins(os.Args[2])
 		return
 	}
+	if os.Args[1] == "--follow" {
+		followFeeds(os.Args[2])
+		return
+	}
 	host = os.Args[1]
 	port, _ = strconv.Atoi(os.Args[2])
 	random := make([]byte, 4)

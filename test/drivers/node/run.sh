@@ -1,7 +1,8 @@
 #!/bin/bash
 # Checks a running server with the Node.js driver from npm: run.sh HOST PORT
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
-# With --logins FILE it tries the logins of test/cluster/secure-clients.sh instead.
+# With --logins FILE it tries the logins of test/cluster/secure-clients.sh instead,
+# and with --follow HOST it is a consumer of test/cluster/changes.py.
 set -euo pipefail
 if (($# != 2)); then
     echo "usage: $0 HOST PORT" >&2
@@ -13,5 +14,7 @@ if ! [[ node_modules/.package-lock.json -nt package-lock.json ]]; then
 fi
 if [ "$1" = --logins ]; then
     exec node logins.js "$2"
+elif [ "$1" = --follow ]; then
+    exec node follow.js "$2"
 fi
 exec node checks.js "$1" "$2"

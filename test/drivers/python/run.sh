@@ -1,7 +1,8 @@
 #!/bin/bash
 # Checks a running server with Debian's Python driver: run.sh HOST PORT
 # Installs what is missing. Prints "N passed, N failed" and exits with 1 if any check failed.
-# With --logins FILE it tries the logins of test/cluster/secure-clients.sh instead.
+# With --logins FILE it tries the logins of test/cluster/secure-clients.sh instead,
+# and with --follow HOST it is a consumer of test/cluster/changes.py.
 set -euo pipefail
 if (($# != 2)); then
     echo "usage: $0 HOST PORT" >&2
@@ -23,5 +24,7 @@ if ((${#missing[@]} > 0)); then
 fi
 if [ "$1" = --logins ]; then
     exec "$python" "$here/logins.py" "$2"
+elif [ "$1" = --follow ]; then
+    exec "$python" "$here/follow.py" "$2"
 fi
 exec "$python" "$here/checks.py" "$1" "$2"

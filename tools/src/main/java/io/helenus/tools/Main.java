@@ -22,6 +22,7 @@ public final class Main {
         BULK("Load and unload data in bulk."),
         BACKUP("Back up a cluster to an object store, and restore it."),
         MIGRATE("Copy a running cluster to another, or compare the two."),
+        CHANGES("Follow a table's change feed and print it as JSON lines."),
         CLUSTER("Run a cluster on this machine."),
         CONFIG("Check a helenus.yaml or cassandra.yaml without starting a node."),
         SECURITY("Create the certificates and settings of a secure cluster."),
@@ -45,6 +46,7 @@ public final class Main {
                 case BULK -> new BulkLaunch();
                 case BACKUP -> new BackupLaunch();
                 case MIGRATE -> new MigrateLaunch();
+                case CHANGES -> new ChangesLaunch();
                 case CLUSTER -> new ClusterCommand();
                 case CONFIG -> new ConfigCommand();
                 case SECURITY -> new SecurityCommand();

@@ -1,5 +1,6 @@
 package io.helenus.tools;
 
+import io.helenus.tools.output.JsonLine;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 

@@ -22,7 +22,7 @@ final class VersionCommand implements Command {
         return DONE;
     }
 
-    private static String number() {
+    static String number() {
         try (InputStream in = VersionCommand.class.getResourceAsStream(RESOURCE)) {
             if (in == null) {
                 throw new IllegalStateException("the resource " + RESOURCE + " is missing");

@@ -41,6 +41,22 @@ class MainTest {
                         "",
                         "Failed to connect to '127.0.0.1:1'"),
                 new Call(List.of("bulk"), 2, "", "helenus bulk: a command is missing"),
+                new Call(
+                        List.of("help", "changes"), 0, "Usage: helenus changes KEYSPACE.TABLE", ""),
+                new Call(List.of("changes"), 2, "", "Missing required parameter: 'KEYSPACE.TABLE'"),
+                new Call(List.of("changes", "k.t", "--shard", "0/2"), 2, "", "'0/2' is not I/N"),
+                new Call(
+                        List.of("changes", "k.t", "--since", "0x1"),
+                        2,
+                        "",
+                        "'0x1' is not a position"),
+                new Call(
+                        List.of("changes", "k.t", "--page-size", "0"), 2, "", "must be at least 1"),
+                new Call(
+                        List.of("changes", "k.t", "--snapshot", "--since", "now"),
+                        2,
+                        "",
+                        "exclude each other"),
                 new Call(List.of("cluster"), 2, "", "start, status, kill, restart, pause, resume"),
                 new Call(List.of("help", "cluster"), 0, "Usage: helenus cluster ACTION", ""),
                 new Call(List.of("bench"), 2, "", "helenus bench: a workload is missing"),

@@ -1,14 +1,10 @@
 package io.helenus.tools.migrate;
 
 import io.helenus.shell.text.TextFiles;
+import io.helenus.tools.client.CheckpointFile;
 import java.io.IOException;
 import java.math.BigInteger;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -29,31 +25,32 @@ final class Checkpoint implements AutoCloseable {
             Pattern.compile("\\S+( -?\\d+){" + Partitioner.RANGES + "}");
 
     private final Path file;
-    private final FileChannel lock;
+    private final CheckpointFile stored;
     private final Map<String, List<BigInteger>> passes = new TreeMap<>();
     private final Set<String> begun = new HashSet<>();
     private long savedNanos = System.nanoTime();
 
-    private Checkpoint(Path file, FileChannel lock) {
+    private Checkpoint(Path file, CheckpointFile stored) {
         this.file = file;
-        this.lock = lock;
+        this.stored = stored;
     }
 
     /// Locks and reads the file. Two runs at a time would both add the difference of a counter.
     static Checkpoint open(Path file) {
         try {
-            Checkpoint checkpoint =
-                    new Checkpoint(
-                            file,
-                            FileChannel.open(
-                                    sibling(file, ".lock"),
-                                    StandardOpenOption.CREATE,
-                                    StandardOpenOption.WRITE));
+            CheckpointFile stored = CheckpointFile.tryLock(file);
+            if (stored == null) {
+                throw new MigrationException(
+                        "another migration is using "
+                                + file
+                                + "; wait for it, or give this one its own --checkpoint");
+            }
+            Checkpoint checkpoint = new Checkpoint(file, stored);
             try {
                 checkpoint.load();
                 return checkpoint;
             } catch (IOException | RuntimeException e) {
-                checkpoint.lock.close();
+                stored.close();
                 throw e;
             }
         } catch (IOException e) {
@@ -62,20 +59,13 @@ final class Checkpoint implements AutoCloseable {
     }
 
     private void load() throws IOException {
-        if (lock.tryLock() == null) {
-            throw new MigrationException(
-                    "another migration is using "
-                            + file
-                            + "; wait for it, or give this one its own --checkpoint");
-        }
-        if (!Files.exists(file)) {
+        List<String> lines = stored.read();
+        if (lines == null) {
             return;
         }
-        List<String> lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
         if (lines.isEmpty()
                 || !lines.getFirst().equals(HEADER)
                 || !lines.stream().skip(1).allMatch(LINE.asMatchPredicate())) {
-            Files.delete(sibling(file, ".lock"));
             throw new MigrationException(
                     file
                             + " is not a checkpoint of this release; delete it, or name another file with --checkpoint");
@@ -89,10 +79,6 @@ final class Checkpoint implements AutoCloseable {
                             .map(BigInteger::new)
                             .collect(Collectors.toCollection(ArrayList::new)));
         }
-    }
-
-    private static Path sibling(Path file, String suffix) {
-        return Path.of(file + suffix);
     }
 
     private static MigrationException failure(Path file, IOException cause) {
@@ -123,20 +109,13 @@ final class Checkpoint implements AutoCloseable {
     private void save() {
         try {
             if (passes.isEmpty()) {
-                Files.deleteIfExists(file);
+                stored.delete();
                 return;
             }
             List<String> lines = new ArrayList<>(List.of(HEADER));
             passes.forEach((key, positions) ->
                     lines.add(key + " " + Cql.join(positions, " ", BigInteger::toString)));
-            Path temporary = sibling(file, ".tmp");
-            Files.write(
-                    temporary,
-                    lines,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+            stored.write(lines);
             savedNanos = System.nanoTime();
         } catch (IOException e) {
             throw failure(file, e);
@@ -145,9 +124,8 @@ final class Checkpoint implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        try (lock) {
+        try (stored) {
             save();
-            Files.deleteIfExists(sibling(file, ".lock"));
         } catch (IOException e) {
             throw failure(file, e);
         }

@@ -7,7 +7,7 @@
 /// | [LineStream]     | the output of `helenus sstable`      | escaped in each printed line          |
 /// | [EscapingWriter] | the output of `node` and `bulk`      | kept; callers escape single values    |
 ///
-/// All may be used by any thread.
+/// These may be used by any thread. [JsonLine] builds the output of `sstable --json` and `changes`, on one thread.
 @NullMarked
 package io.helenus.tools.output;
 

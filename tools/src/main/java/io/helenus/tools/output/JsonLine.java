@@ -1,32 +1,32 @@
-package io.helenus.tools;
+package io.helenus.tools.output;
 
 import io.helenus.engine.json.Json;
 
 /// Writes one JSON object on one line.
-final class JsonLine {
+public final class JsonLine {
     private final StringBuilder text = new StringBuilder(256);
     private boolean first = true;
 
-    JsonLine open() {
+    public JsonLine open() {
         text.append('{');
         first = true;
         return this;
     }
 
-    JsonLine close() {
+    public JsonLine close() {
         text.append('}');
         first = false;
         return this;
     }
 
     /// Begins a member whose value is an object.
-    JsonLine object(String name) {
+    public JsonLine object(String name) {
         name(name);
         return open();
     }
 
     /// Begins a member whose value is an array of objects.
-    JsonLine array(String name) {
+    public JsonLine array(String name) {
         name(name);
         text.append('[');
         first = true;
@@ -34,35 +34,41 @@ final class JsonLine {
     }
 
     /// Begins an object of an array.
-    JsonLine element() {
+    public JsonLine element() {
         if (!first) {
             text.append(',');
         }
         return open();
     }
 
-    JsonLine closeArray() {
+    public JsonLine closeArray() {
         text.append(']');
         first = false;
         return this;
     }
 
-    JsonLine member(String name, String value) {
+    public JsonLine member(String name, String value) {
         name(name);
         Json.quote(text, value);
         return this;
     }
 
-    JsonLine member(String name, long value) {
+    public JsonLine member(String name, long value) {
         name(name);
         text.append(value);
         return this;
     }
 
-    JsonLine member(String name, boolean value) {
+    public JsonLine member(String name, boolean value) {
         name(name);
         text.append(value);
         return this;
+    }
+
+    /// Begins a member whose value the caller appends as JSON.
+    public StringBuilder value(String name) {
+        name(name);
+        return text;
     }
 
     private void name(String name) {
@@ -75,7 +81,7 @@ final class JsonLine {
     }
 
     /// What was written so far; the next object begins anew.
-    String take() {
+    public String take() {
         String line = text.toString();
         text.setLength(0);
         first = true;

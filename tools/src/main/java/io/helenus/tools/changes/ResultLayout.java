@@ -1,0 +1,50 @@
+package io.helenus.tools.changes;
+
+import com.datastax.oss.driver.api.core.cql.ColumnDefinitions;
+import io.helenus.engine.types.CqlType;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/// The result columns of one page of `SELECT *`: the table's columns and, in a feed, the change functions. Each page has its own,
+/// so a column or a field of a user-defined type is printed from the moment it is added.
+final class ResultLayout {
+    private final List<String> columns;
+    private final List<CqlType> types = new ArrayList<>();
+    private final Map<String, Integer> indexes = new HashMap<>();
+
+    ResultLayout(ColumnDefinitions definitions, boolean isFeed) {
+        List<String> names = new ArrayList<>();
+        definitions.forEach(definition -> {
+            String name = definition.getName().asInternal();
+            indexes.put(name, names.size());
+            names.add(name);
+            types.add(DriverTypes.convert(definition.getType()));
+        });
+        columns = isFeed ? names.subList(0, function("operation")) : names;
+    }
+
+    /// The table's columns in their order, the primary key first.
+    List<String> columns() {
+        return columns;
+    }
+
+    CqlType type(int index) {
+        return types.get(index);
+    }
+
+    /// The index of a function without arguments. Its name has parentheses only if the table has a column of that name.
+    int function(String name) {
+        Integer index = indexes.getOrDefault(name + "()", indexes.get(name));
+        if (index == null) {
+            throw new ChangesException("the node's result has no column %s()".formatted(name));
+        }
+        return index;
+    }
+
+    /// The index of a function of a column; -1 if it does not apply to the column.
+    int function(String name, String column) {
+        return indexes.getOrDefault(name + "(" + column + ")", -1);
+    }
+}
