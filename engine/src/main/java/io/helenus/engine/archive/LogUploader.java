@@ -8,6 +8,7 @@ import io.helenus.engine.archive.format.ArchiveStore;
 import io.helenus.engine.archive.format.Catalog;
 import io.helenus.engine.archive.format.Head;
 import io.helenus.engine.archive.format.LogChunkWriter;
+import io.helenus.engine.archive.format.RegisterEntries;
 import io.helenus.engine.storage.ArrivalMarks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -112,6 +113,7 @@ final class LogUploader implements Worker.Task {
         private final Timeline timeline;
         private final long catalogVersion;
         private final Set<UUID> tables;
+        private final RegisterEntries registers = new RegisterEntries();
         private long headNanos = environment.storage().nanoTime();
         private long arrival;
         private UUID table = new UUID(0, 0);
@@ -142,7 +144,7 @@ final class LogUploader implements Worker.Task {
                     table = new UUID(high, low);
                     isArchived = tables.contains(table);
                 }
-                if (isArchived) {
+                if (isArchived || hasRegister(record, part)) {
                     chunk.add(
                             arrival,
                             table,
@@ -162,6 +164,14 @@ final class LogUploader implements Worker.Task {
                     throw new UncheckedIOException(e);
                 }
             }
+        }
+
+        /// Restore needs the records of transactions, but none of the other Paxos state.
+        private boolean hasRegister(ReplayedRecord record, int part) {
+            return table.equals(RegisterEntries.TABLE)
+                    && registers
+                            .wrap(record.array(), record.offset(part), record.length(part))
+                            .next();
         }
 
         /// Progress is saved between chunk and head, so a chunk that a head includes is never written again.

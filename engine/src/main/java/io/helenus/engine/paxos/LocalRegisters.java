@@ -74,6 +74,11 @@ public final class LocalRegisters implements AutoCloseable {
         return new PaxosStateRow().deleteRegister(key, stale.version(), nowSeconds);
     }
 
+    /// A mutation of `system.paxos` that repeats a held register as it is.
+    public static ByteWriter rewrite(PaxosKey key, Register held) {
+        return new PaxosStateRow().heldRegister(key, held);
+    }
+
     @Override
     public void close() {
         context.close();

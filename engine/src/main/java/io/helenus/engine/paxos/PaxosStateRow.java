@@ -231,6 +231,12 @@ public final class PaxosStateRow {
                 && row.wrap(result.array(), result.offset(), result.length()).hasLiveness();
     }
 
+    ByteWriter heldRegister(PaxosKey instance, Register held) {
+        var _ = writer.beginRow(value.clear(), held.version());
+        writer.cell(REGISTER, held.version(), held.value(), 0, held.value().length);
+        return end(instance.table(), instance.partition());
+    }
+
     ByteWriter deleteRegister(PaxosKey instance, long version, long nowSeconds) {
         var _ =
                 writer.beginRow(value.clear(), version)

@@ -27,6 +27,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -44,7 +45,7 @@ final class RestoreJob {
     private static final Duration RETRY_PAUSE_MIN = Duration.ofMillis(250);
     private static final Duration RETRY_PAUSE_MAX = Duration.ofSeconds(5);
     private static final Duration RETRY_LIMIT = Duration.ofMinutes(15);
-    private static final Duration COMMIT_TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
     private static final int MESSAGE_CHARS_MAX = 2_000;
     private static final Author NODE = new Author(null, _ -> {});
 
@@ -166,11 +167,12 @@ final class RestoreJob {
     /// Writes the parts after the last checkpoint.
     private TableRestore copy() throws IOException, NotRestorableException, ReplicaSyncException {
         TableRestore.Source source = state.source();
-        RestorePoint point =
-                environment
-                        .requireArchive()
-                        .reader()
-                        .resolve(source.keyspace(), source.table(), source.moment());
+        RestorePoint point = resolve();
+        Instant needed = source.moment().plus(point.lookAhead());
+        if (point.lookAhead().isPositive() && state.startedAt().isBefore(needed)) {
+            archiveThrough(needed);
+            point = resolve();
+        }
         if (!point.table().id().equals(source.id())) {
             return failed(
                     "The archive no longer has table %s with id %s"
@@ -188,6 +190,27 @@ final class RestoreJob {
             }
             commit(state.with(Status.RUNNING, checkpoint(parts, done), state.message()));
         }
+    }
+
+    private RestorePoint resolve() throws IOException, NotRestorableException {
+        TableRestore.Source source = state.source();
+        return environment
+                .requireArchive()
+                .reader()
+                .resolve(source.keyspace(), source.table(), source.moment());
+    }
+
+    /// A node with a slow clock could otherwise log a write before the moment that only a later restore would find.
+    private void archiveThrough(Instant time) throws TransientException {
+        Instant now = environment.now();
+        if (now.isBefore(time)) {
+            waiter.pause(Duration.between(now, time));
+        }
+        waiter.await(
+                        environment.requireArchive().upload().apply(environment.now()),
+                        "Archiving the latest writes",
+                        TIMEOUT)
+                .forEach(this::warn);
     }
 
     private void recordLoad() throws TransientException {
@@ -308,7 +331,7 @@ final class RestoreJob {
                                 .schemas()
                                 .apply((schema, _) -> update(schema, next), null, NODE),
                         "Committing the state of the restore",
-                        COMMIT_TIMEOUT);
+                        TIMEOUT);
         state = next;
     }
 

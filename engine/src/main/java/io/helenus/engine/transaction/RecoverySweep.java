@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 final class RecoverySweep {
     private static final Logger LOG = LoggerFactory.getLogger(RecoverySweep.class);
     private static final long IDLE_NANOS = 1_000_000_000;
+    private static final long LOG_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int WORKERS_MAX = 32;
 
     /// Less than the shortest TTL of Paxos state.
@@ -52,8 +53,10 @@ final class RecoverySweep {
     private volatile long scannedPlacement = -1;
     private volatile long scannedNanos;
     private volatile boolean isUseNoted;
+    private volatile long loggedNanos;
 
     RecoverySweep(TransactionServices services) {
+        loggedNanos = services.nanoTime() - LOG_AGAIN_NANOS;
         this.services = services;
         watchList = services.paxos().server().watchList();
     }
@@ -120,7 +123,10 @@ final class RecoverySweep {
                 paxos, services.storage().newReadContext(), services.calls().nowSeconds());
     }
 
+    /// Point-in-time restore reads only the last minute of the commit log for open records, so they are logged again.
     private void sweep(TableStore paxos) {
+        boolean logsRecords = services.nanoTime() - loggedNanos > LOG_AGAIN_NANOS;
+        loggedNanos = logsRecords ? services.nanoTime() : loggedNanos;
         noteUse();
         try (LocalRegisters registers = open(paxos)) {
             for (Idle register : watchList.idle(IDLE_NANOS)) {
@@ -128,6 +134,11 @@ final class RecoverySweep {
                 if (copy.isSettled()) {
                     watchList.settled(register);
                     continue;
+                }
+                if (logsRecords
+                        && PartitionState.of(copy.committed()).holder()
+                                instanceof Holder.CommitRecord) {
+                    writeLocally(LocalRegisters.rewrite(register.key(), copy.committed()));
                 }
                 Suspect suspect = new Suspect(register, copy, holders(copy));
                 if (isOverdue(suspect) && inProgress.add(register.key())) {

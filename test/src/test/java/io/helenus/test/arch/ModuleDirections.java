@@ -113,7 +113,8 @@ abstract class ModuleDirections {
                                 "view.check",
                                 "transfer",
                                 "healing",
-                                "topology")
+                                "topology",
+                                "activation")
                         .map("engine."::concat)
                         .toList();
         return IntStream.range(0, order.size())
@@ -451,6 +452,9 @@ abstract class ModuleDirections {
                         "commitlog",
                         "gossip",
                         "sstable",
+                        "engine.clock",
+                        "engine.paxos",
+                        "engine.transaction",
                         "engine.backup.objects",
                         "engine.cluster",
                         "engine.encryption",

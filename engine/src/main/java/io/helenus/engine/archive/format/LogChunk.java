@@ -12,10 +12,17 @@ public final class LogChunk {
     /// @param from the position where the previous chunk ends
     public record Name(long from, long firstArrival) {}
 
-    /// Receives mutations, whose bytes are valid during the call.
+    /// A mutation, as a slice of the chunk.
+    ///
+    /// @param position of its commit log record
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    public record Entry(
+            long arrival, long position, UUID table, byte[] array, int offset, int length) {}
+
+    /// Receives the entries in log order.
     @FunctionalInterface
     public interface Visitor {
-        void mutation(byte[] array, int offset, int length) throws IOException;
+        void visit(Entry entry) throws IOException;
     }
 
     private final Name name;
@@ -31,30 +38,29 @@ public final class LogChunk {
         return ByteWriter.getLong(content, content.length - Long.BYTES);
     }
 
-    /// Visits the mutations of a table that come after a position and arrived up to a time.
+    /// Visits the mutations that arrived up to a time.
     ///
     /// @return whether it met a later arrival, so that no later chunk is needed
-    public boolean read(UUID table, long afterPosition, long through, Visitor visitor)
-            throws IOException {
+    public boolean read(long through, Visitor visitor) throws IOException {
         ByteBuffer in = ByteBuffer.wrap(content);
         long position = name.from();
-        boolean isWanted = false;
+        long arrival = name.firstArrival();
+        UUID table = new UUID(0, 0);
         for (int type = in.get(); type != LogChunkWriter.END; type = in.get()) {
             switch (type) {
                 case LogChunkWriter.ARRIVAL -> {
-                    if (in.getLong() > through) {
+                    arrival = in.getLong();
+                    if (arrival > through) {
                         return true;
                     }
                 }
-                case LogChunkWriter.TABLE ->
-                        isWanted = table.equals(new UUID(in.getLong(), in.getLong()));
+                case LogChunkWriter.TABLE -> table = new UUID(in.getLong(), in.getLong());
                 case LogChunkWriter.MUTATION, LogChunkWriter.SHORT_MUTATION -> {
                     boolean isShort = type == LogChunkWriter.SHORT_MUTATION;
                     position += isShort ? in.getChar() : in.getLong();
                     int length = isShort ? in.getChar() : in.getInt();
-                    if (isWanted && position > afterPosition) {
-                        visitor.mutation(content, in.position(), length);
-                    }
+                    visitor.visit(
+                            new Entry(arrival, position, table, content, in.position(), length));
                     in.position(in.position() + length);
                 }
                 default -> throw new IOException("A log chunk has an entry of type " + type);

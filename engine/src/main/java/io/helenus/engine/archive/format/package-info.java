@@ -47,6 +47,9 @@
 /// | 3 | mutation | i64 its position, less the previous one or the chunk's · i32 n · n bytes |
 /// | 4 | end | i64 position where the next chunk begins |
 /// | 5 | short mutation | as 3, with two u16 |
+///
+/// Besides the mutations of archived tables, a chunk has those of `system.paxos` that write a transaction register
+/// (`RegisterEntries`). A release without transactions skips them, as it skips every other table.
 @NullMarked
 package io.helenus.engine.archive.format;
 

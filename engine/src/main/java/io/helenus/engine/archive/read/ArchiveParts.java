@@ -134,20 +134,26 @@ public record ArchiveParts(
             FileSet base = replica.base();
             LogChunk log = store.chunk(timeline, chunk.name());
             LogChunk.Visitor owned =
-                    (array, offset, length) -> {
-                        int key = MutationReader.partitionOffset(array, offset, length);
-                        if (tokens.contains(RowKeys.token(array, key))) {
-                            sink.mutation(array, offset, length);
+                    entry -> {
+                        if (entry.position() > base.position()
+                                && entry.table().equals(base.table())
+                                && tokens.contains(token(entry))) {
+                            sink.mutation(entry.array(), entry.offset(), entry.length());
                         }
                     };
-            if (!log.read(base.table(), base.position(), replica.through(), owned)
-                    && log.to() != next) {
+            if (!log.read(replica.through(), owned) && log.to() != next) {
                 throw new IOException(
                         "Log chunk %s* is missing from %s"
                                 .formatted(
                                         ArchiveStore.keyPrefix(timeline, log.to()),
                                         store.location()));
             }
+        }
+
+        private static long token(LogChunk.Entry entry) {
+            byte[] array = entry.array();
+            return RowKeys.token(
+                    array, MutationReader.partitionOffset(array, entry.offset(), entry.length()));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.helenus.engine.objectstore.ObjectStoreException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,9 +66,20 @@ public final class ArchiveReader {
         for (ReplicaState source : selection.sources()) {
             all.addAll(parts.of(source));
         }
+        Duration lookAhead = Duration.ZERO;
+        if (chosen.history().mayHaveTransactions()) {
+            all.add(
+                    new TransactionPart(
+                            store,
+                            chosen.history().timelines(),
+                            definition,
+                            selection.sources(),
+                            millis));
+            lookAhead = Duration.ofMillis(TransactionPart.SKEW_MILLIS);
+        }
         warnings.addAll(selection.warnings());
         return new RestorePoint(
-                chosen.history().describe(atMoment), schema, definition, all, warnings);
+                chosen.history().describe(atMoment), schema, definition, all, lookAhead, warnings);
     }
 
     private Candidate choose(

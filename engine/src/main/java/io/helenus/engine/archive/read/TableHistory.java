@@ -9,6 +9,7 @@ import io.helenus.engine.archive.format.ArchiveEvent.SchemaEvent;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.archive.read.ArchivedTable.Gap;
 import io.helenus.engine.archive.read.ArchivedTable.Window;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.transfer.RangeSet;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -81,6 +82,21 @@ final class TableHistory {
                 .max(Comparator.comparingLong(SchemaEvent::epoch))
                 .filter(this::isOwnDefinition)
                 .map(Definition.class::cast);
+    }
+
+    /// Whether any of its definitions allows transactions. One may still be open after the mode was switched off.
+    boolean mayHaveTransactions() {
+        return schemaEvents.stream()
+                .filter(this::isOwnDefinition)
+                .map(event -> ((Definition) event).decode().table(key.name()))
+                .anyMatch(table ->
+                        table != null
+                                && table.options().transactionalMode() != TransactionalMode.OFF);
+    }
+
+    /// Of the table's cluster.
+    List<StoredTimeline> timelines() {
+        return cluster;
     }
 
     private boolean isOwnDefinition(SchemaEvent event) {

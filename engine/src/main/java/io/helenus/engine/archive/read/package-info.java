@@ -6,6 +6,8 @@
 /// | `TableHistory` | a table over all nodes: its definitions, windows and gaps |
 /// | `SourceSelection` | which replicas are merged, and in which token ranges |
 /// | `ArchiveParts` | downloads and filters their SSTables and log chunks |
+/// | `TransactionPart` | adds the writes that complete the transactions of the moment |
+/// | `TransactionCut`, `LogWindow` | which transactions those are; one node's log near the moment |
 ///
 /// A moment is restorable if every token range has a replica whose timeline is complete at that moment. A node that was
 /// down then is complete once it has returned and uploaded the rest of its log, but it covers only the ranges in which
@@ -18,6 +20,12 @@
 /// | its node had been removed, or a later timeline of that node has the table | all of it |
 /// | the table was truncated or dropped after its state | all of it |
 /// | another replica has SSTables from more than `gc_grace_seconds` after its state | the ranges of that replica |
+///
+/// # Transactions
+///
+/// A transaction's writes arrive at different times, by different clocks. Its record, which holds all of them, is logged
+/// before any is applied and removed after the last. So a restore only ever adds writes: it reads the records near the
+/// moment from all nodes, and completes each transaction of which any part had arrived, and each one before those.
 @NullMarked
 package io.helenus.engine.archive.read;
 

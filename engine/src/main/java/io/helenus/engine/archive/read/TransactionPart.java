@@ -1,0 +1,233 @@
+package io.helenus.engine.archive.read;
+
+import io.helenus.engine.archive.format.ArchiveStore;
+import io.helenus.engine.archive.format.LogChunk;
+import io.helenus.engine.archive.format.LogChunk.Entry;
+import io.helenus.engine.archive.format.RegisterEntries;
+import io.helenus.engine.archive.read.TransactionCut.Commit;
+import io.helenus.engine.clock.ClockGuard;
+import io.helenus.engine.paxos.PaxosKey;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.MutationTimestamps;
+import io.helenus.engine.transaction.Holder.CommitRecord;
+import io.helenus.engine.transaction.Holder.Write;
+import io.helenus.engine.transaction.PartitionState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The writes that complete a table's transactions at a moment: those that the [TransactionCut] contains, but that may have
+/// arrived later or never. It reads the logs of all nodes near the moment three times, and keeps only keys in memory.
+final class TransactionPart implements ArchivePart {
+    /// How far apart the arrival times of simultaneous writes may be.
+    static final long SKEW_MILLIS = TimeUnit.MICROSECONDS.toMillis(ClockGuard.SKEW_MICROS_MAX);
+
+    /// A replica logs an unfinished transaction's record again several times within this.
+    private static final long LOOK_BACK_MILLIS = TimeUnit.MINUTES.toMillis(1);
+
+    /// A short `gc_grace_seconds` must not keep a transaction that was delayed from being completed.
+    private static final long STALE_MILLIS_MIN = TimeUnit.HOURS.toMillis(1);
+
+    private final UUID table;
+    private final long moment;
+    private final long obsoleteThrough;
+    private final List<LogWindow> windows = new ArrayList<>();
+
+    /// @param timelines of the whole cluster, because a record may be in any keyspace
+    /// @param sources the replicas of the table
+    TransactionPart(
+            ArchiveStore store,
+            List<StoredTimeline> timelines,
+            TableSchema table,
+            List<ReplicaState> sources,
+            long moment)
+            throws IOException {
+        this.table = table.id();
+        this.moment = moment;
+        obsoleteThrough = obsoleteThrough(table, sources);
+        for (StoredTimeline timeline : timelines) {
+            windows.add(LogWindow.around(store, timeline, moment, LOOK_BACK_MILLIS, SKEW_MILLIS));
+        }
+    }
+
+    /// A node that was down may end with a record that the others have finished. Its writes must not come back after a
+    /// truncation, or when the tombstones of later deletions may have been purged.
+    private static long obsoleteThrough(TableSchema table, List<ReplicaState> sources) {
+        long graceMillis =
+                Math.max(
+                        TimeUnit.SECONDS.toMillis(table.options().gcGraceSeconds()),
+                        STALE_MILLIS_MIN);
+        long through = 0;
+        for (ReplicaState source : sources) {
+            long purged = Math.max(0, source.purgedThrough()) - graceMillis;
+            through = Math.max(through, Math.max(source.base().truncatedAt(), purged));
+        }
+        return through;
+    }
+
+    @Override
+    public String name() {
+        return "transactions";
+    }
+
+    @Override
+    public long bytes() {
+        return windows.stream().mapToLong(LogWindow::bytes).sum();
+    }
+
+    @Override
+    public void read(Path scratchDirectory, Sink sink) throws IOException {
+        TransactionCut cut = new TransactionCut(moment);
+        for (LogWindow window : windows) {
+            findRecords(window, cut);
+        }
+        if (cut.isEmpty()) {
+            return;
+        }
+        for (LogWindow window : windows) {
+            window.within(moment - SKEW_MILLIS, moment).read(new ArrivedWrites(cut));
+        }
+        cut.close();
+        Set<Commit> sent = new HashSet<>();
+        for (LogWindow window : windows) {
+            window.read(new MissingWrites(cut, sent, sink));
+        }
+    }
+
+    /// A record that was removed well before the moment is left out: all its writes had arrived by then.
+    private void findRecords(LogWindow window, TransactionCut cut) throws IOException {
+        record Open(Commit commit, long arrival) {}
+        Map<PaxosKey, Open> open = new HashMap<>();
+        window.read(
+                new RegisterVisitor() {
+                    @Override
+                    void register(PaxosKey key, PartitionState state, Entry entry) {
+                        Commit commit = commit(key, state);
+                        long arrival = entry.arrival();
+                        if (arrival >= moment - SKEW_MILLIS) {
+                            if (commit != null) {
+                                cut.addRecord(commit, arrival);
+                            }
+                        } else if (commit != null) {
+                            open.put(key, new Open(commit, arrival));
+                        } else {
+                            open.remove(key);
+                        }
+                    }
+                });
+        open.values().forEach(each -> cut.addRecord(each.commit, each.arrival));
+    }
+
+    private static @Nullable Commit commit(PaxosKey home, PartitionState state) {
+        if (!(state.holder() instanceof CommitRecord record)) {
+            return null;
+        }
+        List<PaxosKey> partitions = new ArrayList<>(List.of(home));
+        record.writes().forEach(write -> partitions.add(write.address().key()));
+        return new Commit(partitions, record.timestamp(), record.committedMicros() / 1_000);
+    }
+
+    /// Decodes the registers among the entries.
+    private abstract static class RegisterVisitor implements LogChunk.Visitor {
+        private final RegisterEntries registers = new RegisterEntries();
+
+        @Override
+        public final void visit(Entry entry) throws IOException {
+            if (!entry.table().equals(RegisterEntries.TABLE)) {
+                mutation(entry);
+                return;
+            }
+            registers.wrap(entry.array(), entry.offset(), entry.length());
+            while (registers.next()) {
+                PartitionState state = PartitionState.of(registers.register());
+                register(registers.key(), state, entry);
+            }
+        }
+
+        abstract void register(PaxosKey key, PartitionState state, Entry entry) throws IOException;
+
+        void mutation(Entry entry) {}
+    }
+
+    /// Notes what had arrived by the moment. Repair delivers mutations without their register.
+    private static final class ArrivedWrites extends RegisterVisitor {
+        private final TransactionCut cut;
+        private final MutationReader reader = new MutationReader();
+
+        ArrivedWrites(TransactionCut cut) {
+            this.cut = cut;
+        }
+
+        @Override
+        void register(PaxosKey key, PartitionState state, Entry entry) {
+            cut.addWrite(key, state.timestamp());
+        }
+
+        @Override
+        void mutation(Entry entry) {
+            reader.wrap(entry.array(), entry.offset(), entry.length());
+            PaxosKey key = RegisterEntries.key(entry.table(), reader);
+            if (cut.concerns(key)) {
+                cut.addWrite(key, MutationTimestamps.latest(reader));
+            }
+        }
+    }
+
+    /// Sends the table's writes from the records, and the late ones that are in no record: those of a record's own
+    /// partition, and of earlier single-partition requests.
+    private final class MissingWrites extends RegisterVisitor {
+        private final TransactionCut cut;
+        private final Set<Commit> sent;
+        private final Sink sink;
+
+        /// A Paxos commit logs its mutation directly before its register.
+        private @Nullable Entry lateMutation;
+
+        MissingWrites(TransactionCut cut, Set<Commit> sent, Sink sink) {
+            this.cut = cut;
+            this.sent = sent;
+            this.sink = sink;
+        }
+
+        @Override
+        void mutation(Entry entry) {
+            lateMutation = entry.arrival() > moment && entry.table().equals(table) ? entry : null;
+        }
+
+        @Override
+        void register(PaxosKey key, PartitionState state, Entry entry) throws IOException {
+            Entry late = lateMutation;
+            lateMutation = null;
+            if (late != null
+                    && late.position() == entry.position()
+                    && cut.contains(key, state.timestamp())) {
+                sink.mutation(late.array(), late.offset(), late.length());
+            }
+            Commit commit = commit(key, state);
+            if (commit != null
+                    && commit.millis() > obsoleteThrough
+                    && cut.isIncluded(commit)
+                    && state.holder() instanceof CommitRecord record
+                    && sent.add(commit)) {
+                send(record);
+            }
+        }
+
+        private void send(CommitRecord record) throws IOException {
+            for (Write write : record.writes()) {
+                if (write.address().key().table().equals(table) && write.mutation().length > 0) {
+                    sink.mutation(write.mutation(), 0, write.mutation().length);
+                }
+            }
+        }
+    }
+}
