@@ -18,6 +18,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -26,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -182,8 +184,18 @@ public final class Batchlog {
 
     /// Whether no batch is left here. Asked after [#leave].
     public boolean isEmpty() {
-        boolean isScanned = scanNanos - nanoTime.getAsLong() > RETRY_NANOS;
-        return isScanned && !isLooking.get() && open.isEmpty() && underWay.get() == 0;
+        Set<UUID> stored = entries();
+        return stored != null && stored.isEmpty();
+    }
+
+    /// The ids of the stored batches; null while a scan or replay is pending, which leaves them uncertain.
+    public @Nullable Set<UUID> entries() {
+        Set<UUID> stored = Set.copyOf(open.keySet());
+        boolean isSettled =
+                !isLooking.get()
+                        && underWay.get() == 0
+                        && scanNanos - nanoTime.getAsLong() > RETRY_NANOS;
+        return isSettled ? stored : null;
     }
 
     /// Writes batches that should have been written long ago. To be called every second or so.

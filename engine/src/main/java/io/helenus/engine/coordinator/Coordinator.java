@@ -221,6 +221,10 @@ public final class Coordinator {
         transactions.recover();
     }
 
+    public Batchlog batchlog() {
+        return batchlog;
+    }
+
     /// Gives others what this node keeps for them, as it is about to leave its cluster and has no clients any more.
     ///
     /// @return complete when nothing is left

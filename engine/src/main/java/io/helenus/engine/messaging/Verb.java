@@ -65,6 +65,8 @@ public enum Verb {
     CHANGE_STATE(97, false, Duration.ofSeconds(10)),
     /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.archive].
     ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
+    /// Since version 6: wait for hint and batchlog replay; see [io.helenus.engine.activation].
+    DRAIN_WRITES(105, false, Duration.ofSeconds(20)),
 
     /// Since version 6: a replica assigns the dot of a write; see [io.helenus.engine.siblings.write].
     SIBLING_LEAD(108, false, Duration.ofSeconds(10)),

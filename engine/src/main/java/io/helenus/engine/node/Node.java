@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.activation.ActivationService;
 import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.admin.AdminRoutes;
 import io.helenus.engine.admin.GuardrailRoutes;
@@ -264,7 +265,15 @@ public final class Node implements AutoCloseable {
         parts.add("agreement", agreed::end);
         NodeRepair repairing = newRepair(opened, coordinator);
         NodeAdmin server = newAdmin(opened);
-        boolean alone = startInternode(opened, placed, handoff, coordinator, viewBuilds);
+        ActivationService activation =
+                new ActivationService(
+                        agreed.service(),
+                        coordinator,
+                        handoff.hints(),
+                        NodeThreads.virtualThreadPerTask("helenus-activation"),
+                        options.cluster().streamBytesPerSecond());
+        boolean alone =
+                startInternode(opened, placed, handoff, coordinator, viewBuilds, activation);
         upkeep.finishBatches(coordinator);
         upkeep.moveColdSSTables(newColdStorage(opened, metrics));
         startViewBuilds(opened, coordinator, viewBuilds, checks);
@@ -296,6 +305,7 @@ public final class Node implements AutoCloseable {
         }
         repairing.start(handoff.hints(), parts);
         parts.add("restores", restore).begin();
+        activation.start();
         control.started();
         agreed.resumeOperations(control::resumeDecommission);
         if (!isJoining) {
@@ -617,7 +627,8 @@ public final class Node implements AutoCloseable {
             NodeReplicas placed,
             NodeHints handoff,
             Coordinator coordinator,
-            ViewBuildStatus viewBuilds)
+            ViewBuildStatus viewBuilds,
+            ActivationService activation)
             throws IOException {
         NodeMetadata agreed = opened.agreed();
         SchemaService definitions = opened.definitions();
@@ -657,6 +668,7 @@ public final class Node implements AutoCloseable {
                 messages -> {
                     Objects.requireNonNull(admin).connect(messages);
                     Objects.requireNonNull(backups).connect(messages);
+                    activation.connect(messages);
                 });
         return !agreed.hasOthers();
     }

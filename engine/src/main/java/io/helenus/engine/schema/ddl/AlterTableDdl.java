@@ -23,6 +23,7 @@ import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TypeNames;
 import io.helenus.engine.schema.options.Properties;
+import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UserType;
@@ -339,6 +340,20 @@ final class AlterTableDdl {
         }
         ViewDdl.requireGrace(keyspace, table, options);
         return new SchemaTransformation.AlterOptions(
-                table.keyspace(), table.name(), TableOptionRules.altered(table, options, context));
+                table.keyspace(),
+                table.name(),
+                TableOptionRules.altered(table, deferTransactions(table, options), context));
+    }
+
+    /// An existing table accepts transactions only when [io.helenus.engine.activation] has made its replicas agree.
+    private TableOptions deferTransactions(TableSchema table, TableOptions options) {
+        if (options.transactionalMode() != TransactionalMode.FULL
+                || table.options().transactionalMode() == TransactionalMode.FULL) {
+            return options;
+        }
+        warnings.accept(
+                "Table %s accepts transactions once it has been repaired in the background, which needs all nodes up"
+                        .formatted(table));
+        return options.withTransactionalMode(TransactionalMode.ENABLING);
     }
 }

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -192,7 +193,9 @@ final class SchemaProjection {
                             extensions.put(ChangeFeedOption.OPTION + "." + name, value));
         }
         if (options.transactionalMode() != TransactionalMode.OFF) {
-            extensions.put(TransactionalMode.OPTION, options.transactionalMode().text());
+            extensions.put(
+                    TransactionalMode.OPTION,
+                    options.transactionalMode().name().toLowerCase(Locale.ROOT));
         }
         if (options.conflictResolution() != ConflictResolution.TIMESTAMP) {
             extensions.put(ConflictResolution.OPTION, options.conflictResolution().text());

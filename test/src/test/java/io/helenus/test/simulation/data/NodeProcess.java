@@ -4,6 +4,7 @@ import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.commitlog.LogAgent;
+import io.helenus.engine.activation.ActivationService;
 import io.helenus.engine.auth.Authorizer;
 import io.helenus.engine.auth.AuthorizerOptions;
 import io.helenus.engine.clock.ClockGuard;
@@ -106,6 +107,7 @@ public final class NodeProcess {
     private @Nullable StreamingServices streaming;
     private @Nullable GossipService gossip;
     private @Nullable RepairService repair;
+    private @Nullable ActivationService activation;
 
     NodeProcess(DataCluster cluster, DataNode node, long clockNanos) {
         this.cluster = cluster;
@@ -405,6 +407,9 @@ public final class NodeProcess {
                         threads);
         handoff.deliverWith(coordinator::deliver);
         startRepair(coordinator, handoff, messages);
+        activation = new ActivationService(epochs, coordinator, handoff, threads, 0);
+        activation.connect(messages);
+        activation.changed(node.state());
         messages.start();
         service.joined(AgreedCluster.ID);
         service.join(AgreedCluster.ID);
@@ -522,6 +527,9 @@ public final class NodeProcess {
         }
         if (repair != null) {
             repair.clusterChanged();
+        }
+        if (activation != null) {
+            activation.changed(now);
         }
         if (hints != null) {
             follow(hints, before, now);

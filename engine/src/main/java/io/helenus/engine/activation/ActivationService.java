@@ -1,0 +1,138 @@
+package io.helenus.engine.activation;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.hints.Hints;
+import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.repair.ReplicaSyncException;
+import io.helenus.engine.repair.Throttle;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.TransactionalMode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Activates the tables whose transactional mode is `ENABLING`. The first live node does the work, and two that do it at
+/// the same time are harmless. It has no thread or timer while there is no such table.
+public final class ActivationService {
+    private static final Logger LOG = LoggerFactory.getLogger(ActivationService.class);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final ClusterMetadata cluster;
+    private final Coordinator coordinator;
+    private final Executor workers;
+    private final Timer timer;
+    private final Throttle throttle;
+    private final WriteDrain drain;
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private List<String> loggedObstacles = List.of(); // of the task that is scheduled
+
+    /// @param workers run each task on a virtual thread
+    /// @param repairBytesPerSecond 0 for no limit
+    public ActivationService(
+            ClusterMetadata cluster,
+            Coordinator coordinator,
+            Hints hints,
+            Executor workers,
+            long repairBytesPerSecond) {
+        this.cluster = cluster;
+        this.coordinator = coordinator;
+        this.workers = workers;
+        timer = coordinator.environment().timer();
+        throttle = new Throttle(repairBytesPerSecond, coordinator.environment().nanoTime(), timer);
+        drain = new WriteDrain(cluster, coordinator.batchlog(), hints, timer);
+    }
+
+    /// Before the messenger is started.
+    public void connect(Messenger messenger) {
+        drain.connect(messenger);
+    }
+
+    /// Follows the cluster metadata from now on.
+    public void start() {
+        cluster.addListener((_, after) -> changed(after));
+        changed(cluster.state());
+    }
+
+    /// To be called with the present state, and with each later one.
+    public void changed(ClusterState state) {
+        if (!enabling(state).isEmpty() && isScheduled.compareAndSet(false, true)) {
+            schedule(0);
+        }
+    }
+
+    /// A table that `RESTORE TABLE` is filling takes its turn afterwards.
+    private static List<TableSchema> enabling(ClusterState state) {
+        List<TableSchema> tables = new ArrayList<>();
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            for (TableSchema table : keyspace.tables().values()) {
+                if (table.options().transactionalMode() == TransactionalMode.ENABLING
+                        && !table.isIncomplete()) {
+                    tables.add(table);
+                }
+            }
+        }
+        return tables;
+    }
+
+    private void schedule(long delayNanos) {
+        timer.after(delayNanos, () -> workers.execute(this::run));
+    }
+
+    private void run() {
+        ClusterState state = cluster.state();
+        if (enabling(state).isEmpty()) {
+            loggedObstacles = List.of();
+            isScheduled.set(false);
+            changed(cluster.state());
+            return;
+        }
+        schedule(isFirstLiveNode(state) && activateAll(state) ? 0 : RETRY_NANOS);
+    }
+
+    private boolean isFirstLiveNode(ClusterState state) {
+        return state.nodes().values().stream()
+                .filter(node -> node.state() == NodeState.NORMAL)
+                .map(node -> coordinator.replicas().node(node.hostId()))
+                .filter(Objects::nonNull)
+                .filter(ReplicaNode::isUp)
+                .findFirst()
+                .map(ReplicaNode::isSelf)
+                .orElse(false);
+    }
+
+    /// @return whether all are active now
+    private boolean activateAll(ClusterState state) {
+        List<String> obstacles = new ArrayList<>();
+        boolean areActive = true;
+        for (TableSchema table : enabling(state)) {
+            try {
+                if (new TableActivation(cluster, coordinator, drain, throttle, state, table)
+                        .run()) {
+                    LOG.info("Table {} now accepts transactions", table);
+                    continue;
+                }
+            } catch (IOException | ReplicaSyncException | RuntimeException e) {
+                obstacles.add("%s yet: %s".formatted(table, e.getMessage()));
+            }
+            areActive = false;
+        }
+        obstacles.stream()
+                .filter(obstacle -> !loggedObstacles.contains(obstacle))
+                .forEach(
+                        text -> LOG.warn("Cannot enable transactions on table {}; retrying", text));
+        loggedObstacles = obstacles;
+        return areActive;
+    }
+}
