@@ -1,0 +1,116 @@
+package io.helenus.test.simulation.data.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.test.simulation.data.harness.ScenarioBug;
+import io.helenus.test.simulation.data.harness.SilentNodes;
+import io.helenus.testing.Effort;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Random scenarios of transactions, and the injected bugs that they must expose.
+@ExtendWith(SilentNodes.class)
+final class TransactionSimulationTest {
+    private static final long FIRST_SEED = Long.getLong("helenus.transactions.first-seed", 1);
+    private static final long SEEDS =
+            Long.getLong("helenus.transactions.seeds", Effort.tries(10, 5_000));
+
+    static List<ScenarioBug> bugs() {
+        return List.of(
+                ScenarioBug.of(
+                        1,
+                        "a read ignores locks",
+                        "transaction/OptimisticRead.java",
+                        " || state.isLocked()",
+                        ""),
+                ScenarioBug.of(
+                        1,
+                        "a read is not validated",
+                        "transaction/OptimisticRead.java",
+                        "before.equals(readCommitCounts(false))",
+                        "true"),
+                ScenarioBug.of(
+                        1,
+                        "the commit ignores the fence",
+                        "transaction/Attempt.java",
+                        "state.fence() >= id.number()",
+                        "false"),
+                ScenarioBug.of(
+                        1,
+                        "the commit overwrites a lock on its home",
+                        "transaction/Attempt.java",
+                        "isRepeated(home, state) || state.holder() != null",
+                        "isRepeated(home, state)"),
+                ScenarioBug.of(
+                        1,
+                        "a commit in doubt is evaluated again",
+                        "transaction/Attempt.java",
+                        "state.hasCommitted(id)",
+                        "false"),
+                ScenarioBug.of(
+                        1,
+                        "a request token is not recognised",
+                        "transaction/Attempt.java",
+                        "receipt == null",
+                        "receipt == null || receipt != null"),
+                ScenarioBug.of(
+                        1,
+                        "recovery unlocks a committed transaction",
+                        "transaction/Completion.java",
+                        "finish(lock.home(), record);",
+                        "run(List.of(release(held, lock.attempt(), null)));"),
+                ScenarioBug.of(
+                        1,
+                        "recovery removes the record without applying it",
+                        "transaction/Completion.java",
+                        "apply(record, true);",
+                        ""),
+                ScenarioBug.of(
+                        1,
+                        "registers are not streamed",
+                        "repair/PaxosStateFilter.java",
+                        "return selected.isEmpty() ? null : selected.finish();",
+                        "return null;"),
+                ScenarioBug.of(
+                        1,
+                        "activation does not repair",
+                        "activation/TableActivation.java",
+                        "        repair();",
+                        ""));
+    }
+
+    @Test
+    void historiesAreStrictlySerializable() {
+        long committed =
+                LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS)
+                        .map(TransactionScenario::run)
+                        .sum();
+
+        System.out.printf(
+                "transactions: %d scenarios, %d commits of several writes%n", SEEDS, committed);
+        assertThat(committed).isPositive();
+    }
+
+    /// The engine's source may have changed.
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void aBugCanBeInjected(ScenarioBug seeded) throws IOException {
+        seeded.assertInjectable();
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {
+        long seed = seeded.assertFound(TransactionScenario.class, "helenus.transactions.search");
+        if (seed >= FIRST_SEED + SEEDS) { // else the other test runs it
+            long _ = TransactionScenario.run(seed);
+        }
+    }
+}
