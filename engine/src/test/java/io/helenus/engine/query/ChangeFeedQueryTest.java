@@ -41,6 +41,7 @@ final class ChangeFeedQueryTest {
         node.run(
                 "CREATE KEYSPACE k WITH replication = " + Layout.SINGLE_NODE.replication(),
                 "USE k",
+                FeedClient.CREATE_MARKS,
                 "CREATE TYPE pair (b int, a int)",
                 "CREATE TABLE plain (p int PRIMARY KEY)",
                 "CREATE TABLE counters (p int PRIMARY KEY, n counter)");
@@ -61,10 +62,16 @@ final class ChangeFeedQueryTest {
         cluster.close();
     }
 
+    private void write(String... statements) {
+        node.run(statements);
+        feed.awaitFinal("t", node);
+    }
+
     private void insert(int from, int to) {
-        for (int p = from; p < to; p++) {
-            node.run("INSERT INTO t (p, c, v) VALUES (%d, 0, %1$d)".formatted(p));
-        }
+        write(
+                numbers(from, to).stream()
+                        .map("INSERT INTO t (p, c, v) VALUES (%s, 0, %1$s)"::formatted)
+                        .toArray(String[]::new));
     }
 
     private static List<String> column(List<Map<String, String>> rows, String name) {
@@ -82,7 +89,7 @@ final class ChangeFeedQueryTest {
     @Test
     void everyKindOfWriteCanBeToldApart() {
         recreate("(p int, c int, v int, s int static, PRIMARY KEY (p, c))" + FEED);
-        node.run(
+        write(
                 "INSERT INTO t (p, c, v, s) VALUES (1, 2, 3, 4) USING TIMESTAMP 10 AND TTL 5",
                 "UPDATE t USING TIMESTAMP 11 SET v = 5 WHERE p = 1 AND c = 2",
                 "UPDATE t USING TIMESTAMP 12 SET v = null WHERE p = 1 AND c = 2",
@@ -120,9 +127,9 @@ final class ChangeFeedQueryTest {
                         "s = s + {3}, m = m - {7}",
                         "s = s - {1}, m[4] = 5, u.a = 6, u.b = null",
                         "s = null, m = {1: 2}")) {
-            node.run("UPDATE t USING TIMESTAMP 10 SET " + set + " WHERE p = 1");
+            write("UPDATE t USING TIMESTAMP 10 SET " + set + " WHERE p = 1");
         }
-        node.run("DELETE s FROM t USING TIMESTAMP 10 WHERE p = 1");
+        write("DELETE s FROM t USING TIMESTAMP 10 WHERE p = 1");
 
         assertThat(
                         feed.lines(
@@ -152,7 +159,7 @@ final class ChangeFeedQueryTest {
                 "(p int, a int, b int, PRIMARY KEY (p, a, b))"
                         + FEED
                         + " AND CLUSTERING ORDER BY (a ASC, b DESC)");
-        node.run("DELETE FROM t WHERE p = 1 AND " + condition);
+        write("DELETE FROM t WHERE p = 1 AND " + condition);
 
         assertThat(
                         feed.lines(
@@ -165,7 +172,7 @@ final class ChangeFeedQueryTest {
     void imagesSurroundTheirWrite() {
         recreate(
                 "(p int, c int, v int, w int, PRIMARY KEY (p, c)) WITH cdc = {'enabled': true, 'preimage': true, 'postimage': true}");
-        node.run(
+        write(
                 "INSERT INTO t (p, c, v, w) VALUES (1, 1, 2, 3) USING TIMESTAMP 10",
                 "UPDATE t USING TIMESTAMP 11 SET v = 4 WHERE p = 1 AND c = 1",
                 "DELETE FROM t USING TIMESTAMP 12 WHERE p = 1 AND c = 1");
@@ -187,7 +194,7 @@ final class ChangeFeedQueryTest {
     void aConsumerCanResumeAfterEveryRowAlsoWithinAChange() {
         insert(0, 3);
         node.flushAll();
-        node.run(
+        write(
                 "UPDATE t SET v = 1 WHERE p IN (7, 8) AND c IN (1, 2, 3)",
                 "DELETE FROM t WHERE p = 7 AND c = 2");
         List<Map<String, String>> all = feed.rows(ALL);
@@ -214,6 +221,42 @@ final class ChangeFeedQueryTest {
     }
 
     @Test
+    void theChangesOfATransactionAreAdjacentAndItsLastRowIsMarked() {
+        recreate(
+                "(p int, c int, v int, PRIMARY KEY (p, c))"
+                        + FEED
+                        + " AND transactional_mode = 'full'");
+        String transaction =
+                "BEGIN TRANSACTION UPDATE t SET v = 1 WHERE p = 1 AND c = 1; UPDATE t SET v = 1 WHERE p = 1 AND c = 2;"
+                        + " UPDATE t SET v = 1 WHERE p = 2 AND c = 1; COMMIT TRANSACTION";
+        write(transaction, transaction);
+        String query =
+                "SELECT v, transaction_id() AS id, last_in_transaction() AS last FROM CHANGES OF t";
+
+        List<Map<String, String>> rows = feed.rows(query, 1);
+
+        assertThat(rows).isEqualTo(feed.rows(query));
+        assertThat(column(rows, "v")).containsOnly("1");
+        assertThat(column(rows, "last"))
+                .containsExactly("false", "false", "true", "false", "false", "true");
+        assertThat(column(rows, "id").subList(0, 3)).containsOnly(rows.getFirst().get("id"));
+        assertThat(column(rows, "id").subList(3, 6))
+                .doesNotContain(rows.getFirst().get("id"), "null");
+        assertThat(column(feed.rows(query + " WHERE token(p) = token(1)"), "last"))
+                .containsExactly("false", "true", "false", "true");
+    }
+
+    @Test
+    void aStartInTheFutureIsNotSilent() {
+        long nextHour = (cluster.seconds() + 3600) * 1000;
+        String position = lastPosition(ALL + " SINCE " + nextHour + " WITH HEARTBEAT");
+
+        assertThat(node.warnings()).singleElement().asString().contains("is in the future");
+        assertThat(feed.error(ALL + " SINCE " + position))
+                .startsWith("! 2200 Change feed position is in the future");
+    }
+
+    @Test
     void aResultEndsAtTheHorizonOfItsFirstPage() {
         insert(0, 3);
         Answer first = node.query(ALL, 2, null);
@@ -229,7 +272,7 @@ final class ChangeFeedQueryTest {
     @Test
     void tokenRangesDivideTheWritesAndShareTheEvents() {
         insert(0, 50);
-        node.run("TRUNCATE t");
+        write("TRUNCATE t");
         String[] cuts = {
             "-9223372036854775808", "-77", "1234567890123456789", "9223372036854775807"
         };
@@ -283,6 +326,7 @@ final class ChangeFeedQueryTest {
         String position = lastPosition(ALL + " SINCE now() WITH HEARTBEAT");
         for (int i = 0; i < 3; i++) {
             cluster.advanceClock(600);
+            feed.awaitFinal("t", node);
             List<Map<String, String>> poll =
                     feed.rows(ALL + " SINCE " + position + " WITH HEARTBEAT", 1);
             assertThat(column(poll, "operation")).containsExactly("'heartbeat'");
@@ -316,7 +360,7 @@ final class ChangeFeedQueryTest {
 
         node.run("ALTER TABLE t WITH cdc = {'enabled': false}");
         assertThat(feed.error(since)).startsWith("! 2200 Table k.t has no change feed");
-        node.run("ALTER TABLE t" + FEED);
+        write("ALTER TABLE t" + FEED);
         assertThat(feed.error(since)).contains("belongs to an earlier feed");
         assertThat(node.query(ALL, 2, state).lines().getFirst()).contains("an earlier feed");
         createTable();
@@ -340,11 +384,11 @@ final class ChangeFeedQueryTest {
 
     @Test
     void aDroppedColumnIsHiddenAndKeepsPositionsValid() {
-        node.run("ALTER TABLE t ADD w int", "UPDATE t SET w = 1 WHERE p = 1 AND c IN (1, 2)");
+        write("ALTER TABLE t ADD w int", "UPDATE t SET w = 1 WHERE p = 1 AND c IN (1, 2)");
         String withinChange = lastPosition(ALL + " LIMIT 1");
-        node.run("ALTER TABLE t DROP w");
+        write("ALTER TABLE t DROP w");
         assertThat(feed.error("SELECT w FROM CHANGES OF t")).contains("Undefined column name w");
-        node.run("ALTER TABLE t ADD w int", "UPDATE t SET w = 2 WHERE p = 1 AND c = 3");
+        write("ALTER TABLE t ADD w int", "UPDATE t SET w = 2 WHERE p = 1 AND c = 3");
 
         assertThat(feed.lines("SELECT c, w FROM CHANGES OF t SINCE " + withinChange))
                 .containsExactly("{c=2}", "{c=3, w=2}");
@@ -353,7 +397,7 @@ final class ChangeFeedQueryTest {
     @Test
     void theSelectListIsThatOfAnySelect() {
         recreate("(p int PRIMARY KEY, position decimal, l list<int>)" + FEED);
-        node.run(
+        write(
                 "INSERT INTO t (p, position, l) VALUES (1, 2.50, [4, 3])",
                 "DELETE FROM t WHERE p = 1");
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -38,38 +39,79 @@ final class ChangeFeedReplayTest {
     @Test
     @Tag("ci")
     @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
-    void throughEveryCoordinatorAndWithANodeDown(@TempDir Path directory) throws IOException {
+    void onACluster(@TempDir Path directory) throws IOException {
         try (EmbeddedCluster cluster = EmbeddedCluster.start(directory)) {
-            Layout layout = Layout.named("rf2");
-            LocalNode writer = createKeyspace(cluster, layout);
+            LocalNode writer = createKeyspace(cluster, Layout.named("rf2"));
             FeedReplay replay = new FeedReplay(writer, SEED);
             for (int node = 0; node < cluster.nodes().size(); node++) {
                 replay.write(writer, 30);
-                replay.replay(client(cluster, node, ConsistencyLevel.QUORUM), writer);
+                replay.replay(client(cluster, node, ConsistencyLevel.QUORUM).node(), writer);
                 replay.assertCopied(writer);
             }
-            String all = "SELECT * FROM CHANGES OF t";
-            List<Map<String, String>> expected = new FeedClient(writer).rows(all);
-            assertThat(
-                            new FeedClient(client(cluster, 0, ConsistencyLevel.EACH_QUORUM))
-                                    .rows(all, 9))
-                    .isEqualTo(expected);
-
-            // A paging state has its horizon, so the later pages need no round with the stopped
-            // node.
-            FeedClient atOne = new FeedClient(client(cluster, 0, ConsistencyLevel.ONE));
-            byte[] state = atOne.node().query(all, 1, null).pagingState();
-            cluster.advanceClock(1);
-            cluster.runWithout(
-                    2,
-                    () -> {
-                        assertThat(FeedClient.rowsOf(atOne.node().query(all, 100_000, state)))
-                                .isEqualTo(expected.subList(1, expected.size()));
-                        assertThat(writer.query(all, 100_000, state).lines().getFirst())
-                                .as("unavailable, or a read timeout until the node is marked down")
-                                .matches("! 1[02]00 .*");
-                    });
+            readLargeChanges(cluster, writer);
+            readWithANodeDown(cluster, writer);
+            readFromAStaleReplica(cluster);
         }
+    }
+
+    /// They take several responses from each replica.
+    private static void readLargeChanges(EmbeddedCluster cluster, LocalNode writer) {
+        writer.run("CREATE TABLE large (p int PRIMARY KEY, v text) WITH cdc = {'enabled': true}");
+        String value = "x".repeat(400_000);
+        for (int p = 0; p < 16; p++) {
+            writer.run("INSERT INTO large (p, v) VALUES (%d, '%s')".formatted(p, value));
+        }
+        FeedClient remote =
+                client(cluster, cluster.nodes().size() - 1, ConsistencyLevel.EACH_QUORUM);
+        remote.awaitFinal("large", writer);
+
+        assertThat(remote.lines("SELECT p FROM CHANGES OF large"))
+                .containsExactlyInAnyOrderElementsOf(keys(16));
+    }
+
+    private static void readWithANodeDown(EmbeddedCluster cluster, LocalNode writer)
+            throws IOException {
+        String all = "SELECT * FROM CHANGES OF t";
+        FeedClient atOne = client(cluster, 0, ConsistencyLevel.ONE);
+        atOne.awaitFinal("t", writer);
+        List<Map<String, String>> expected = atOne.rows(all);
+        byte[] state = atOne.node().query(all, 1, null).pagingState();
+        cluster.advanceClock(1);
+        cluster.runWithout(
+                2,
+                () -> {
+                    assertThat(atOne.rows(all, 9)).isEqualTo(expected);
+                    assertThat(writer.query(all, expected.size(), state).lines().getFirst())
+                            .as(
+                                    "at QUORUM: unavailable, or a read timeout until the node is marked down")
+                            .matches("! 1[02]00 .*");
+                });
+    }
+
+    /// The cluster has neither hints nor repair.
+    private static void readFromAStaleReplica(EmbeddedCluster cluster) throws IOException {
+        Layout layout = Layout.named("rf3");
+        LocalNode writer = new LocalNode(cluster, layout);
+        writer.run(
+                "CREATE KEYSPACE k3 WITH replication = " + layout.replication(),
+                "USE k3",
+                FeedClient.CREATE_MARKS,
+                "CREATE TABLE t (p int PRIMARY KEY) WITH cdc = {'enabled': true}");
+        cluster.runWithout(
+                2,
+                () ->
+                        IntStream.range(0, 20)
+                                .forEach(p -> writer.run("INSERT INTO t (p) VALUES (" + p + ")")));
+        FeedClient stale = client(cluster, 2, ConsistencyLevel.QUORUM);
+        stale.node().run("USE k3");
+        stale.awaitFinal("t", writer);
+
+        assertThat(stale.lines("SELECT p FROM CHANGES OF t"))
+                .containsExactlyInAnyOrderElementsOf(keys(20));
+    }
+
+    private static List<String> keys(int count) {
+        return IntStream.range(0, count).mapToObj("{p=%d}"::formatted).toList();
     }
 
     private static LocalNode createKeyspace(EmbeddedCluster cluster, Layout layout) {
@@ -78,9 +120,9 @@ final class ChangeFeedReplayTest {
         return node;
     }
 
-    private static LocalNode client(EmbeddedCluster cluster, int node, ConsistencyLevel level) {
+    private static FeedClient client(EmbeddedCluster cluster, int node, ConsistencyLevel level) {
         LocalNode client = new LocalNode(cluster, new Layout("reader", "", node, level, level));
         client.run("USE k");
-        return client;
+        return new FeedClient(client);
     }
 }

@@ -2,13 +2,48 @@ package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 /// Reads all pages of a query, as rows of CQL literals by column name. Null values are left out.
 record FeedClient(LocalNode node) {
+    /// A second feed, which [#awaitFinal] needs in the current keyspace.
+    static final String CREATE_MARKS =
+            "CREATE TABLE marks (id uuid PRIMARY KEY) WITH cdc = {'enabled': true}";
+
+    private static final Duration WAIT_MAX = Duration.ofMinutes(2);
+
+    /// Waits until this client's horizon of a table covers all that a client has written. That is normally so at once,
+    /// but on a busy machine a query uses an earlier horizon rather than wait for a new one.
+    void awaitFinal(String table, LocalNode writer) {
+        UUID mark = UUID.randomUUID();
+        writer.run("INSERT INTO marks (id) VALUES (" + mark + ")");
+        long written = awaitMicros("marks WHERE token(id) = token(" + mark + ")", 0);
+        long _ = awaitMicros(table + " SINCE now() WITH HEARTBEAT", written);
+    }
+
+    private long awaitMicros(String source, long least) {
+        long begin = System.nanoTime();
+        while (true) {
+            List<String> lines =
+                    node.query("SELECT change_micros() FROM CHANGES OF " + source).lines();
+            long micros =
+                    lines.size() == 2
+                            ? Long.parseLong(lines.getLast().substring(": ".length()))
+                            : -1;
+            if (micros >= least) {
+                return micros;
+            }
+            assertThat(System.nanoTime() - begin)
+                    .as("%s: %s", source, lines)
+                    .isLessThan(WAIT_MAX.toNanos());
+        }
+    }
+
     List<Map<String, String>> rows(String query) {
         return rows(query, 0);
     }

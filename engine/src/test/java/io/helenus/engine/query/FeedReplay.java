@@ -24,6 +24,7 @@ final class FeedReplay {
     FeedReplay(LocalNode node, long seed) {
         random = new Random(seed);
         node.run(
+                FeedClient.CREATE_MARKS,
                 "CREATE TYPE pair (x int, y int)",
                 TABLE.formatted("t", "list<int>") + " AND cdc = {'enabled': true}",
                 TABLE.formatted("copy", "map<timeuuid, int>"));
@@ -110,6 +111,7 @@ final class FeedReplay {
 
     /// Catches up in short polls of small pages, which begin and end within changes.
     void replay(LocalNode reader, LocalNode writer) {
+        new FeedClient(reader).awaitFinal("t", writer);
         while (true) {
             String poll =
                     "SELECT * FROM CHANGES OF t SINCE %s LIMIT %d"

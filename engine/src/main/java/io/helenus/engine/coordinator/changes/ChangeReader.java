@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The coordinator's entry point for reading change feeds. Any thread that may block.
 public final class ChangeReader {
+    public static final long NO_HORIZON = ChangeOrder.NO_HORIZON;
+
     private record Outcome<T extends @Nullable Object>(
             @Nullable T value, @Nullable Throwable failure) {}
 
@@ -39,7 +41,7 @@ public final class ChangeReader {
         server.serve(request.bytes(), request);
     }
 
-    /// The change time up to which the feed of a table is final; 0 if none is known yet.
+    /// The change time up to which the feed of a table is final, or [#NO_HORIZON].
     public long horizon(ReplicatedTable base, ConsistencyLevel level) {
         return Objects.requireNonNull(await(order.horizon(base, level)));
     }

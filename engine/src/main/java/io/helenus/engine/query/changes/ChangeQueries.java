@@ -7,11 +7,15 @@ import io.helenus.engine.query.Request;
 import io.helenus.engine.query.select.SuppliedPage;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.tracing.Trace;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// Executes change feed queries: finds where a page starts and where the result ends. Any thread that may block.
 public final class ChangeQueries {
     private record Interval(FeedPosition start, long horizon) {}
+
+    /// More than the clocks of a cluster can differ.
+    private static final long FUTURE_MICROS_MAX = TimeUnit.MINUTES.toMicros(2);
 
     private final ChangeReader reader;
     private final LongSupplier wallMicros;
@@ -55,20 +59,40 @@ public final class ChangeQueries {
                     case SinceClause.AtPosition(FeedPosition position) -> position;
                     case SinceClause.AtTime(long micros) -> FeedPosition.before(micros);
                     case SinceClause.Now _ -> {
-                        if (horizon == 0) {
+                        if (horizon == ChangeReader.NO_HORIZON) {
                             throw reader.timeout(plan.base(), request.consistency);
                         }
                         yield FeedPosition.before(horizon + 1);
                     }
                 };
         retention.requireRetained(start.time());
+        boolean isInFuture =
+                start.time() > Math.max(horizon, wallMicros.getAsLong()) + FUTURE_MICROS_MAX;
+        if (since instanceof SinceClause.AtTime) {
+            warnOfGaps(table, start.time(), isInFuture, request);
+        } else if (isInFuture) {
+            // The consumer would skip every change until then.
+            throw CqlException.invalid(
+                    "Change feed position is in the future: it is at %s, and this node's clock at %s. Check the clocks, or start again with a timestamp"
+                            .formatted(
+                                    Retention.text(start.time()),
+                                    Retention.text(wallMicros.getAsLong())));
+        }
+        return new Interval(start, horizon);
+    }
+
+    private static void warnOfGaps(
+            TableSchema table, long micros, boolean isInFuture, Request request) {
         long enabled = table.options().changeFeed().enabledMicros();
-        if (since instanceof SinceClause.AtTime && start.time() < enabled) {
+        if (micros < enabled) {
             request.warn(
                     "The change feed of table %s was enabled at %s and has no earlier changes"
                             .formatted(table, Retention.text(enabled)));
+        } else if (isInFuture) {
+            request.warn(
+                    "SINCE %s is in the future; a timestamp counts milliseconds since 1970"
+                            .formatted(Retention.text(micros)));
         }
-        return new Interval(start, horizon);
     }
 
     private Interval ofLaterPage(

@@ -8,6 +8,7 @@ import io.helenus.engine.query.PeerConnection;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A change feed has the permissions and masks of its table.
@@ -16,6 +17,7 @@ final class ChangeFeedAccessTest {
             "SELECT c, v, deleted_elements(s), lower_bound(c) FROM CHANGES OF ks.t";
 
     @Test
+    @Timeout(120)
     void aFeedShowsNoMoreThanItsTable(@TempDir Path directory) throws IOException {
         try (Helenus node = SecuredNodes.builder(directory).start()) {
             administer(
@@ -31,6 +33,10 @@ final class ChangeFeedAccessTest {
                 assertThat(ann.query(QUERY).lines())
                         .containsExactly(SecuredNodes.denied("ann", "SELECT", "ks.t"));
                 administer(node, "GRANT SELECT ON ks.t TO ann");
+                while (!ann.query("SELECT count(*) FROM CHANGES OF ks.t").lines().contains(": 3")) {
+                    // On a busy machine, the horizon can lag behind the writes.
+                    assertThat(Thread.interrupted()).as("timed out").isFalse();
+                }
                 assertThat(ann.query(QUERY).lines())
                         .endsWith(
                                 ": '****', '****', null, null",
