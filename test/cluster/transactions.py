@@ -15,6 +15,7 @@ import itertools
 import logging
 import os
 import random
+import signal
 import ssl
 import subprocess
 import sys
@@ -67,7 +68,9 @@ def say(text: str) -> None:
 
 def cluster(work: str, *arguments: str) -> None:
     command = [str(HELENUS), "cluster", *arguments, "--data", f"{work}/cluster"]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=240, env=os.environ | {"HOME": work})
+    # Short-lived JVMs do not repay the optimizing compiler.
+    environment = {"HELENUS_JVM_OPTS": "-XX:TieredStopAtLevel=1"} | dict(os.environ, HOME=work)
+    done = subprocess.run(command, capture_output=True, text=True, timeout=240, env=environment)
     assert done.returncode == 0, (command, done.stdout, done.stderr)
 
 
@@ -123,7 +126,8 @@ class Bank:
             try:
                 return list(self.session.execute(statement, values, timeout=ATTEMPT_SECONDS, host=host))
             except RETRIED as error:
-                assert time.monotonic() < deadline, f"{self.name}: no result in {DEADLINE_SECONDS} s: {error!r}"
+                if time.monotonic() > deadline or self.session.is_shutdown:
+                    raise
                 self.count(type(error).__name__)
                 time.sleep(0.05)
         raise AssertionError
@@ -147,7 +151,8 @@ class Bank:
         return list(self.execute(self.read_all)[0])
 
     def audit_once(self) -> None:
-        for balances in self.balances(), [row.balance for row in self.execute(self.read_in, [list(ACCOUNTS)])]:
+        selected = [row.balance for row in self.execute(self.read_in, [list(ACCOUNTS)])]
+        for balances in selected, self.balances():
             assert sum(balances) == OPENING_BALANCE * len(ACCOUNTS), f"{self.name}: a read saw {balances}"
             self.count("reads")
 
@@ -186,10 +191,12 @@ def create_schema(session: Any, password: str) -> None:
 
 
 def main() -> None:
+    signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))  # so that the cluster is stopped
     with ExitStack() as cleanup:
         work = cleanup.enter_context(tempfile.TemporaryDirectory())
         cleanup.callback(cluster, work, "stop")
         cluster(work, "start", "--secure", "--nodes", "dc1:3", "--first-address", NODES[0])
+        say("three nodes are up")
         security, password = Path(work, "cluster/security"), os.urandom(12).hex()
         superuser = connect(security)
         with superuser.cluster:
@@ -200,7 +207,7 @@ def main() -> None:
         stop = threading.Event()
         cleanup.callback(stop.set)
         threads = ThreadPoolExecutor(sum(len(bank.tasks) for bank in banks))
-        running = [threads.submit(bank.repeat, task, stop) for bank in banks for task in range(len(bank.tasks))]
+        running = [threads.submit(bank.repeat, i, stop) for bank in banks for i in range(len(bank.tasks))]
 
         await_progress("all nodes up", banks, running)
         for node, fault, remedy in (NODES[1], "kill", "restart"), (NODES[2], "pause", "resume"):

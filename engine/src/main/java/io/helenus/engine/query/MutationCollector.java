@@ -111,7 +111,7 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
     }
 
     /// Bytes of all mutations as they are encoded.
-    long encodedBytes() {
+    public long encodedBytes() {
         long bytes = 0;
         for (int i = 0; i < count; i++) {
             bytes += parts.get(i).bytes.length();

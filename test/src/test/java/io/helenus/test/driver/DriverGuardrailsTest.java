@@ -274,6 +274,23 @@ final class DriverGuardrailsTest {
     }
 
     @Test
+    void transactions() {
+        session.execute(
+                "CREATE TABLE k.x (p int PRIMARY KEY, s set<int>) WITH transactional_mode = 'full'");
+        try {
+            set("items_per_collection_threshold", "3 2");
+            String write =
+                    "BEGIN TRANSACTION UPDATE k.x SET s = {%s} WHERE p = 1; COMMIT TRANSACTION";
+            assertThat(outcome(write.formatted("1, 2, 3")))
+                    .startsWith("items_per_collection: Detected collection s with 3 items");
+            assertThat(outcome(write.formatted("1, 2, 3, 4")))
+                    .startsWith("refused: items_per_collection");
+        } finally {
+            session.execute("DROP TABLE k.x");
+        }
+    }
+
+    @Test
     void concurrentStatementsDoNotExceedALimit() {
         set("tables_threshold", "2 1");
         List<CompletableFuture<String>> outcomes =

@@ -210,7 +210,8 @@ public final class ModificationAnalyzer {
             }
             boolean again = !assigned.add(column.name());
             boolean whole = assignment instanceof Modification.SetColumn;
-            if (again && (whole || replaced.contains(column.name()))) {
+            boolean isOneCell = !column.isMultiCell() && !column.isCounter();
+            if (again && (whole || isOneCell || replaced.contains(column.name()))) {
                 throw CqlException.invalid(
                         "Multiple incompatible setting of column %s".formatted(column.name()));
             }

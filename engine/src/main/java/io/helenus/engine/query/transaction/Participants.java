@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /// The partitions of one transaction request. All rows that its statements name in a partition are fetched by one read,
 /// which travels with the Paxos prepare; the statements' own reads are served from that one.
 final class Participants {
+    /// How many rows the statements may name in all; `IN` lists multiply.
+    private static final int ROWS_MAX = 10_000;
+
     private static final Comparator<PositionRange> BY_START =
             (a, b) -> Arrays.compareUnsigned(a.start(), b.start());
 
@@ -59,6 +62,7 @@ final class Participants {
     }
 
     private final Map<Key, Partition> partitions = new LinkedHashMap<>();
+    private long namedRows;
 
     /// Adds what one statement names.
     ///
@@ -68,6 +72,12 @@ final class Participants {
             TableSchema schema,
             List<byte[]> prefixes,
             List<PositionRange> rows) {
+        namedRows += (long) prefixes.size() * rows.size();
+        if (namedRows > ROWS_MAX) {
+            throw CqlException.invalid(
+                    "The statements of the transaction name more than the limit of %d rows"
+                            .formatted(ROWS_MAX));
+        }
         List<Partition> added = new ArrayList<>(prefixes.size());
         for (byte[] prefix : prefixes) {
             Partition partition =

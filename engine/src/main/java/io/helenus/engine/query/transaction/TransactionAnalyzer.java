@@ -40,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Binds one transaction to a schema, by the rules of Cassandra 6.
 public final class TransactionAnalyzer {
+    /// Of `LET`s and writes together. A write that reads first scans the earlier writes to its partition.
+    private static final int STATEMENTS_MAX = 1_000;
+
     /// What every statement is bound with.
     ///
     /// @param tables throws if there is no such table
@@ -76,6 +79,12 @@ public final class TransactionAnalyzer {
     }
 
     public Analysis analyze(Transaction transaction) {
+        int statements = transaction.lets().size() + transaction.writes().size();
+        if (statements > STATEMENTS_MAX) {
+            throw CqlException.invalid(
+                    "The transaction has %d LET assignments and writes, but at most %d are allowed"
+                            .formatted(statements, STATEMENTS_MAX));
+        }
         TableSchema first = firstTable(transaction);
         transaction.lets().forEach(this::let);
         Read select = result(transaction, first);

@@ -5,6 +5,7 @@ import static io.helenus.engine.query.value.Evaluation.requireRoom;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.MutationCollector;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.StoredValueReader;
@@ -25,6 +26,7 @@ import io.helenus.engine.transaction.Participant;
 import io.helenus.engine.transaction.RequestToken;
 import io.helenus.engine.transaction.Snapshot;
 import io.helenus.engine.transaction.Transaction;
+import io.helenus.engine.transaction.Transactions;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
@@ -220,6 +222,12 @@ final class TransactionEvaluation implements Transaction {
                             nowSeconds,
                             times,
                             collector);
+            // References can multiply a large value, so do not wait for the protocol's check.
+            if (collector.encodedBytes() > Transactions.BYTES_MAX) {
+                throw CqlException.invalid(
+                        "The transaction writes more than the limit of %d bytes"
+                                .formatted(Transactions.BYTES_MAX));
+            }
         }
         return collector.finish();
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.helenus.engine.auth.Authorizer;
 import io.helenus.engine.auth.Permission;
 import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.BoundValues;
@@ -23,9 +24,13 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.tracing.Trace;
 import io.helenus.engine.transaction.RequestToken;
 import io.helenus.engine.transaction.TransactionResult;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.ByteWriter;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Executes transaction plans for authorized requests. Any thread that may block.
@@ -81,7 +86,7 @@ public final class TransactionRunner {
         Trace.tell(() ->
                 "Executing a transaction over %d partitions"
                         .formatted(transaction.participants().size()));
-        TransactionResult result = coordinator.transactions().execute(transaction);
+        TransactionResult result = execute(transaction, request);
         request.trimWarnings(WARNINGS_MAX);
         if (result.isReplay()) {
             request.warn(
@@ -101,6 +106,17 @@ public final class TransactionRunner {
                 null,
                 hasChanged ? metadata.id() : null);
         body.writeBytes(result.result());
+    }
+
+    private TransactionResult execute(TransactionEvaluation transaction, Request request) {
+        Supplier<TransactionResult> protocol =
+                () -> coordinator.transactions().execute(transaction);
+        RequestDeadline deadline = request.deadline;
+        try {
+            return deadline == null ? protocol.get() : deadline.call(protocol);
+        } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
+            throw coordinator.readFailed(e, request.consistency);
+        }
     }
 
     private boolean mayUnmask(ClientState client, TableSchema table) {
