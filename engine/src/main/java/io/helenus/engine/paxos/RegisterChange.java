@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | field    | type   | meaning                |
 /// |----------|--------|------------------------|
-/// | tag      | u8     | `7f`                   |
+/// | tag      | u8     | `7f`, also the version |
 /// | flags    | u8     | 1 held, 2 synced       |
 /// | value    | u32, n |                        |
 /// | mutation | …      | to the end             |

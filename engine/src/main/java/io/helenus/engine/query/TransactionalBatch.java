@@ -3,6 +3,7 @@ package io.helenus.engine.query;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.PaxosKey;
 import io.helenus.engine.placement.ReplicatedTable;
@@ -11,11 +12,13 @@ import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.transaction.Participant;
 import io.helenus.engine.transaction.Snapshot;
 import io.helenus.engine.transaction.Transaction;
+import io.helenus.engine.transaction.TransactionResult;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
 /// Executes an ordinary write, an LWT or a batch on transactional tables as one transaction. One thread, which blocks.
 final class TransactionalBatch implements Transaction {
@@ -97,7 +100,10 @@ final class TransactionalBatch implements Transaction {
             shared.admission()
                     .admitConditional(each.table(), each.partition(), batch.request().begunMicros);
         }
-        body.writeBytes(shared.coordinator().transactions().execute(this).result());
+        Supplier<TransactionResult> protocol =
+                () -> shared.coordinator().transactions().execute(this);
+        RequestDeadline deadline = batch.request().deadline;
+        body.writeBytes((deadline == null ? protocol.get() : deadline.call(protocol)).result());
         if (isApplied) {
             run.countChange();
         } else {

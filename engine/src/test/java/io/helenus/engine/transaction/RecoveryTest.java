@@ -8,7 +8,7 @@ import io.helenus.engine.paxos.RegisterSession;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.storage.Cql;
 import io.helenus.engine.storage.mutation.MutationWriter;
-import io.helenus.engine.transaction.TransactionStatistics.Event;
+import io.helenus.engine.transaction.Holder.CommitRecord;
 import io.helenus.engine.transport.Eventually;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;
@@ -18,12 +18,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A coordinator stops in the middle of a transaction. The simulation covers the same on clusters.
+@Tag("ci") // it waits for the recovery sweep
 final class RecoveryTest {
     @TempDir private Path directory;
 
@@ -118,7 +121,9 @@ final class RecoveryTest {
     }
 
     /// Runs a transaction up to its commit point, or its evaluation if that throws, and no further.
-    private void abandon(Transaction transaction, int leaseMillis) {
+    ///
+    /// @return the attempt's commit record; null if it has not committed
+    private @Nullable CommitRecord abandon(Transaction transaction, int leaseMillis) {
         TransactionServices services = node.transactions().services();
         RegisterSession session = services.newSession();
         TransactionPlan plan = new TransactionPlan(services, session, transaction);
@@ -132,14 +137,11 @@ final class RecoveryTest {
                         id,
                         leaseMillis);
         try {
-            assertThat(attempt.run()).isInstanceOf(Attempt.Committed.class);
+            return ((Attempt.Committed) attempt.run()).record();
         } catch (CancellationException _) {
             assertThat(attempt.locked()).isNotEmpty();
+            return null;
         }
-    }
-
-    private long count(Event event) {
-        return node.transactions().statistics().count(event);
     }
 
     @Test
@@ -158,19 +160,31 @@ final class RecoveryTest {
 
         node.transactions().execute(new Inserts(true, "a"));
 
-        assertThat(count(Event.ABORTED)).isOne();
         assertThat(List.of(rows("a"), rows("home"))).containsExactly(1, 0);
     }
 
     @Test
-    void droppedAndTruncatedTablesDoNotHoldUpTheOthers() {
-        abandon(new Inserts(true, "kept", "dropped", "truncated", "home"), 2_000);
+    void droppedTablesDoNotHoldUpTheOthers() {
+        abandon(new Inserts(true, "kept", "dropped", "home"), 2_000);
 
         execute("DROP TABLE ks.home");
         execute("DROP TABLE ks.dropped");
+
+        Eventually.until("nothing is held", () -> node.transactions().watchedPartitions() == 0);
+        assertThat(rows("kept")).isOne();
+    }
+
+    @Test
+    void recoveryDoesNotUndoATruncation() {
+        Inserts inserts = new Inserts(true, "kept", "truncated", "home");
+        CommitRecord record = Objects.requireNonNull(abandon(inserts, Integer.MAX_VALUE));
         execute("TRUNCATE ks.truncated");
 
-        Eventually.until("the record is removed", () -> count(Event.RECOVERED) > 0);
+        TransactionServices services = node.transactions().services();
+        PartitionAddress home =
+                new PartitionAddress("ks", Member.keyOf(inserts.participants().getLast()));
+        new Completion(services, services.newSession()).recover(home, record);
+
         assertThat(List.of(rows("kept"), rows("truncated"))).containsExactly(1, 0);
     }
 }

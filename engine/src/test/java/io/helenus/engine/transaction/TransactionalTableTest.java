@@ -7,6 +7,9 @@ import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -24,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Ordinary statements on a transactional table of an embedded node.
 final class TransactionalTableTest {
+    private static final String KEYSPACE =
+            "CREATE KEYSPACE IF NOT EXISTS ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}";
+
     @TempDir private static Path directory;
     private static Helenus node;
 
@@ -31,14 +37,15 @@ final class TransactionalTableTest {
 
     @BeforeAll
     static void start() throws IOException {
-        node =
-                Helenus.embedded()
-                        .dataDirectory(directory)
-                        .set("cas_contention_timeout", "60s")
-                        .start();
-        node.session()
-                .execute(
-                        "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+        node = builder(directory).start();
+        node.session().execute(KEYSPACE);
+    }
+
+    private static Helenus.Builder builder(Path files) {
+        return Helenus.embedded()
+                .dataDirectory(files)
+                .set("cas_contention_timeout", "60s")
+                .set("write_request_timeout", "60s");
     }
 
     @AfterAll
@@ -115,6 +122,30 @@ final class TransactionalTableTest {
         session.execute("UPDATE ks.old SET v = 3 WHERE k = 3 AND c = 1");
 
         assertThat(column("SELECT v FROM ks.old WHERE k IN (1, 2, 3)")).containsExactly(2, 3);
+    }
+
+    @Test
+    void aRequestTokenSurvivesARestartAndExpires(@TempDir Path files) throws IOException {
+        List<@Nullable Object> appends = new ArrayList<>();
+        for (int minutes : new int[] {0, 9, 11}) {
+            Clock clock =
+                    Clock.fixed(
+                            Instant.parse("2026-01-01T00:00:00Z").plusSeconds(60L * minutes),
+                            ZoneOffset.UTC);
+            try (Helenus restarted = builder(files).clock(clock).start()) {
+                EmbeddedSession own = restarted.session();
+                own.execute(KEYSPACE);
+                own.execute(
+                        "CREATE TABLE IF NOT EXISTS ks.once (k int PRIMARY KEY, l list<int>) WITH transactional_mode = 'full'");
+                own.execute(
+                        "BEGIN TRANSACTION USING REQUEST TOKEN 't' UPDATE ks.once SET l += [1] WHERE k = 1; COMMIT TRANSACTION");
+                appends.add(
+                        own.execute("SELECT collection_count(l) FROM ks.once WHERE k = 1")
+                                .one()
+                                .get(0));
+            }
+        }
+        assertThat(appends).containsExactly(1, 1, 2);
     }
 
     @Test
