@@ -4,10 +4,13 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.paxos.PaxosRequests;
 import io.helenus.engine.paxos.RegisterSession;
 import io.helenus.engine.storage.StorageEngine;
+import java.util.Map;
 import java.util.Queue;
 
 /// The dependencies that all transactions of a node share. Any thread.
@@ -45,6 +48,33 @@ record TransactionServices(
 
     /// The error for a transaction that has not committed and never will.
     CqlException timeout(int conflicts) {
-        return calls().failures().contention(ConsistencyLevel.SERIAL, 0, 1, conflicts);
+        return error(
+                ErrorCode.WRITE_TIMEOUT,
+                conflicts,
+                "The transaction timed out after %d retries: other transactions held its partitions, or too few replicas responded"
+                        .formatted(conflicts));
+    }
+
+    /// The error for a transaction that may have committed.
+    CqlException unknown(RuntimeException cause) {
+        return error(
+                ErrorCode.CAS_WRITE_UNKNOWN,
+                0,
+                "It is unknown whether the transaction has committed; a retry is safe only with a request token. "
+                        + cause.getMessage());
+    }
+
+    /// The errors concern several partitions, so their replica counts only say that something was missing.
+    private static CqlException error(ErrorCode code, int conflicts, String message) {
+        return new CqlException.Request(
+                code,
+                ConsistencyLevel.SERIAL.code(),
+                0,
+                1,
+                false,
+                WriteType.CAS.name(),
+                Map.of(),
+                conflicts,
+                message);
     }
 }

@@ -166,9 +166,7 @@ public final class Transactions {
             } catch (RuntimeException e) {
                 attempt.changes().end(!attempt.isInDoubt());
                 if (attempt.isInDoubt()) { // recovery decides, and releases the locks
-                    throw services.calls()
-                            .failures()
-                            .unknown(ConsistencyLevel.SERIAL, 0, 1, String.valueOf(e.getMessage()));
+                    throw services.unknown(e);
                 }
                 unlockLater(attempt);
                 throw e;
