@@ -1,5 +1,6 @@
 package io.helenus.engine.siblings.write;
 
+import java.util.function.Supplier;
 import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.write.ReplicatedWrites;
@@ -48,7 +49,8 @@ public final class SiblingWrites {
     private final OrdinaryWrites ordinary;
     private final Function<UUID, @Nullable ReplicatedTable> tables;
     private final Actors actors;
-    private final SiblingLeader localLeader;
+    private final Supplier<SiblingLeader> newLeader;
+    private volatile @Nullable SiblingLeader local; // created by the first write
 
     public SiblingWrites(
             StorageEngine storage,
@@ -60,7 +62,21 @@ public final class SiblingWrites {
         replicated = new ReplicatedWrites(calls);
         tables = environment.tables();
         actors = new Actors(environment.random(), environment.wallMicros());
-        localLeader = new SiblingLeader(storage, calls, actors, environment.queued());
+        newLeader = () -> new SiblingLeader(storage, calls, actors, environment.queued());
+    }
+
+    private SiblingLeader localLeader() {
+        SiblingLeader known = local;
+        return known == null ? createLocalLeader() : known;
+    }
+
+    private synchronized SiblingLeader createLocalLeader() {
+        SiblingLeader known = local;
+        if (known == null) {
+            known = newLeader.get();
+            local = known;
+        }
+        return known;
     }
 
     /// Writes a new version of a row.
@@ -89,7 +105,7 @@ public final class SiblingWrites {
             request.failed(e);
             return;
         }
-        localLeader.lead(table, draft, new RemoteCoordinator(request));
+        localLeader().lead(table, draft, new RemoteCoordinator(request));
     }
 
     private ReplicatedTable table(UUID id) {
@@ -240,7 +256,7 @@ public final class SiblingWrites {
 
             @Override
             public void start() {
-                localLeader.lead(table, draft, this);
+                localLeader().lead(table, draft, this);
             }
 
             @Override
