@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.github.luben.zstd.Zstd;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.testing.Reserved;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -109,6 +110,49 @@ class BulkToolTest {
     }
 
     // ---- write
+
+    @Test
+    void aTableWithSiblingsTakesOnlyTheSsTablesOfSuchATable() throws IOException {
+        String table = "CREATE TABLE ks.%s (k int PRIMARY KEY, %s)%s";
+        String siblings = " WITH conflict_resolution = 'siblings'";
+        String source = table.formatted("cities", "v int, w int", siblings);
+        assertThat(write(file("schema.cql", source), file("rows.csv", "k,v,w\n1,2,3\n")))
+                .isNotZero();
+        assertThat(err).contains("keeps siblings");
+
+        EmbeddedSession session =
+                start(
+                        Map.of(),
+                        KEYSPACE,
+                        source,
+                        table.formatted("plain", "v int, w int", ""),
+                        table.formatted("renumbered", "w int, v int", siblings),
+                        "INSERT INTO ks.cities (k, v) VALUES (1, 1)",
+                        "INSERT INTO ks.cities (k, v) VALUES (1, 2)",
+                        "INSERT INTO ks.plain (k, v) VALUES (2, 3)");
+        assertThat(load("cities", "renumbered")).as(err).isZero();
+        for (String[] tables :
+                new String[][] {
+                    {"cities", "plain"}, {"plain", "cities"}, {"plain", "renumbered"}
+                }) {
+            assertThat(load(tables[0], tables[1])).isNotZero();
+            assertThat(out + err).contains("another conflict_resolution");
+        }
+        assertThat(session.execute("SELECT v FROM ks.renumbered").rows())
+                .map(Object::toString)
+                .containsExactly("[v=1]", "[v=2]");
+    }
+
+    private int load(String from, String into) throws IOException {
+        TableStore table =
+                Objects.requireNonNull(node).storage().tables().stream()
+                        .filter(each -> each.name().table().equals(from))
+                        .findAny()
+                        .orElseThrow();
+        table.flush().join();
+        String source = table.snapshot(into, null).toString();
+        return run("load", "--table", "ks." + into, "--source", source, "--host", host());
+    }
 
     @Test
     void csvBecomesSsTablesThatANodeTakesIn() throws IOException {

@@ -67,6 +67,10 @@ public final class WriteExplainer {
         }
         if (table.isCounter()) {
             counterTables.add(name(table));
+        } else if (table.keepsSiblings() && !plan.deletesRows()) {
+            out.add(
+                    Step.CONDITION,
+                    "one replica reads the row's siblings and stores the write first");
         } else if (plan.readsFirst() || stored.changeFeed().hasImages()) {
             out.add(Step.CONDITION, "reads the row of " + name(table) + " before it writes");
         }

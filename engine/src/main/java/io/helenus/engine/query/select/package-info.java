@@ -12,6 +12,7 @@
 /// | `PageWriter`     | writes rows or groups, and enforces the limits                   |
 /// | `RowCopier`      | the fast path: copies runs of rows by the plan's `CopyPlan`      |
 /// | `SuppliedPage`   | takes rows from another source, such as a change feed            |
+/// | `SiblingCursor`  | groups the versions of a row, in a table with siblings           |
 /// | `ReadBudget`     | limits the work that one read does on an event loop              |
 /// | `ReadGuard`      | enforces the tombstone and read size thresholds                  |
 ///

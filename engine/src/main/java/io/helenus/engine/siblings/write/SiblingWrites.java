@@ -1,6 +1,5 @@
 package io.helenus.engine.siblings.write;
 
-import java.util.function.Supplier;
 import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.write.ReplicatedWrites;
@@ -31,6 +30,7 @@ import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Coordinates writes to tables with siblings: has a replica assign the dot, then replicates the version (protocol: see

@@ -154,7 +154,7 @@ public final class NodeStorage implements StorageListener {
     }
 
     /// Throws away what the node does not own any more.
-    public void cleanUp() {
+    void cleanUp() {
         var _ =
                 engine.flushAll()
                         .thenRun(() -> {
