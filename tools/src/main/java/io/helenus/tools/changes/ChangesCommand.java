@@ -2,6 +2,9 @@ package io.helenus.tools.changes;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
+import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.ShellOptions.InvalidOptionException;
 import io.helenus.shell.format.ControlCharacters;
@@ -36,6 +39,7 @@ import picocli.CommandLine.ParameterException;
 public final class ChangesCommand {
     private static final int FAILED = 1;
     private static final int WRONG_USAGE = 2;
+    private static final Duration SPECULATION_DELAY = Duration.ofSeconds(1);
 
     @Mixin private FollowOptions options = new FollowOptions();
 
@@ -108,7 +112,12 @@ public final class ChangesCommand {
         } catch (ChangesException e) {
             log.accept(String.valueOf(e.getMessage()));
         } catch (DriverException e) {
-            log.accept(DriverFailures.describe(e));
+            String cause = DriverFailures.describe(e);
+            log.accept(cause);
+            if (cause.startsWith("Change feed position")) {
+                err.println(
+                        "To start again, delete any checkpoint and omit --since; add --snapshot for the existing rows.");
+            }
         } catch (InterruptedException _) {
             // SIGINT or SIGTERM, which decides the exit code
         }
@@ -146,12 +155,25 @@ public final class ChangesCommand {
         List<String> failures = new ArrayList<>();
         for (InetSocketAddress node : nodes) {
             try {
-                return DriverSessions.connect(node, security, Duration.ofSeconds(timeoutSeconds));
+                return DriverSessions.connect(
+                        node,
+                        security,
+                        Duration.ofSeconds(timeoutSeconds),
+                        ChangesCommand::speculate);
             } catch (IOException e) {
                 failures.add(String.valueOf(e.getMessage()));
             }
         }
         throw new ChangesException(String.join(" ", failures));
+    }
+
+    /// A coordinator that hangs would otherwise stop the output for the whole request timeout.
+    private static void speculate(ProgrammaticDriverConfigLoaderBuilder config) {
+        config.withClass(
+                        DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
+                        ConstantSpeculativeExecutionPolicy.class)
+                .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
+                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SPECULATION_DELAY);
     }
 
     private void follow(CqlSession session, String version, LineOutput lines, Consumer<String> log)

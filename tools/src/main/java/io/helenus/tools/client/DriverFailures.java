@@ -69,7 +69,7 @@ public final class DriverFailures {
             return "there is no connection to the node";
         }
         if (root instanceof NoNodeAvailableException) {
-            return "the node is away";
+            return "no node is available";
         }
         return root.getMessage() == null ? root.toString() : root.getMessage();
     }

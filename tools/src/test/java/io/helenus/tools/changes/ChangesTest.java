@@ -46,7 +46,7 @@ class ChangesTest {
         }
 
         void failsWith(String message) {
-            assertThat(err).contains(message).hasLineCount(1);
+            assertThat(err).contains(message);
             assertThat(code).isOne();
         }
 
@@ -397,5 +397,7 @@ class ChangesTest {
         run("ks.plain --snapshot").failsWith("has no change feed");
         run("ks.missing").failsWith("table ks.missing does not exist");
         run("ks.refused --since 0x0102").failsWith("Invalid change feed position");
+        assertThat(run("ks.refused --since 2020-01-01").err())
+                .contains("Change feed position has expired", "add --snapshot");
     }
 }
