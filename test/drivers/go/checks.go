@@ -53,6 +53,8 @@ var checks = []check{
 	{"a paging state carries on", false, pagingStateCarriesOn},
 	{"batches write to two tables", false, batchesWriteToTwoTables},
 	{"counters count", false, countersCount},
+	{"a transaction spans partitions", false, transactionSpansPartitions},
+	{"a context supersedes siblings", false, contextSupersedesSiblings},
 	{"timestamps and times to live are kept", false, timestampsAreKept},
 	{"many requests at once", false, manyRequestsAtOnce},
 	{"a megabyte in one value", false, aMegabyteInOneValue},
@@ -334,6 +336,45 @@ func countersCount(session *gocql.Session, keyspace string, _ int) {
 	must(session.Query("SELECT n FROM " + keyspace + ".t WHERE k = 1").Scan(&n))
 	expect(n, int64(2500), "odd ones")
 	refuses(session, "INSERT INTO "+keyspace+".t (k, n) VALUES (1, 1)", gocql.ErrCodeInvalid, "UPDATE")
+}
+
+func transactionSpansPartitions(session *gocql.Session, keyspace string, _ int) {
+	t := keyspace + ".t"
+	execute(session, "CREATE TABLE "+t+" (k int PRIMARY KEY, v int) WITH transactional_mode = 'full'")
+	execute(session, "INSERT INTO "+t+" (k, v) VALUES (1, 10)")
+	// The driver prepares a statement that starts with BEGIN only if its last word is BATCH.
+	move := "BEGIN TRANSACTION LET a = (SELECT v FROM " + t + " WHERE k = ?); SELECT a.v, applied();" +
+		" IF a.v >= ? THEN UPDATE " + t + " SET v = v - ? WHERE k = 1; UPDATE " + t + " SET v = ? WHERE k = 2;" +
+		" END IF COMMIT TRANSACTION -- batch"
+	var v int
+	var applied bool
+	must(session.Query(move, 1, 7, 7, 7).Scan(&v, &applied))
+	expect([]interface{}{v, applied}, []interface{}{10, true}, "first")
+	must(session.Query(move, 1, 7, 7, 8).Scan(&v, &applied))
+	expect([]interface{}{v, applied}, []interface{}{3, false}, "second")
+	must(session.Query("SELECT v FROM " + t + " WHERE k = 2").Scan(&v))
+	expect(v, 7, "moved")
+}
+
+func contextSupersedesSiblings(session *gocql.Session, keyspace string, _ int) {
+	t := keyspace + ".t"
+	execute(session, "CREATE TABLE "+t+" (k int PRIMARY KEY, v int) WITH conflict_resolution = 'siblings'")
+	var context []byte
+	read := func() map[int]bool {
+		values := map[int]bool{}
+		siblings := session.Query("SELECT v, context() FROM "+t+" WHERE k = ?", 1).Iter()
+		for v := 0; siblings.Scan(&v, &context); {
+			values[v] = true
+		}
+		must(siblings.Close())
+		return values
+	}
+	write := "INSERT INTO " + t + " (k, v) VALUES (1, ?) USING CONTEXT ?"
+	execute(session, write, 1, nil)
+	execute(session, write, 2, nil)
+	expect(read(), map[int]bool{1: true, 2: true}, "siblings")
+	execute(session, write, 3, context)
+	expect(read(), map[int]bool{3: true}, "resolved")
 }
 
 func timestampsAreKept(session *gocql.Session, keyspace string, _ int) {

@@ -240,6 +240,30 @@ async function countersCount(client, keyspace) {
     types.responseErrorCodes.invalid, 'UPDATE');
 }
 
+async function aTransactionSpansPartitions(client, keyspace) {
+  const t = `${keyspace}.t`;
+  await client.execute(`CREATE TABLE ${t} (k int PRIMARY KEY, v int) WITH transactional_mode = 'full'`);
+  await client.execute(`INSERT INTO ${t} (k, v) VALUES (1, 10)`);
+  const move = `BEGIN TRANSACTION LET a = (SELECT v FROM ${t} WHERE k = ?); SELECT a.v, applied(); IF a.v >= ? THEN
+    UPDATE ${t} SET v = v - ? WHERE k = 1; UPDATE ${t} SET v = ? WHERE k = 2; END IF COMMIT TRANSACTION`;
+  assert.deepEqual((await client.execute(move, [1, 7, 7, 7], prepared)).first().values(), [10, true]);
+  assert.deepEqual((await client.execute(move, [1, 7, 7, 8], prepared)).first().values(), [3, false]);
+  assert.equal((await first(client, `SELECT v FROM ${t} WHERE k = 2`)).v, 7);
+}
+
+async function aContextSupersedesSiblings(client, keyspace) {
+  const t = `${keyspace}.t`;
+  await client.execute(`CREATE TABLE ${t} (k int PRIMARY KEY, v int) WITH conflict_resolution = 'siblings'`);
+  const write = (...values) => client.execute(`INSERT INTO ${t} (k, v) VALUES (1, ?) USING CONTEXT ?`, values, prepared);
+  const read = async () => (await client.execute(`SELECT v, context() AS seen FROM ${t} WHERE k = ?`, [1], prepared)).rows;
+  await write(1, null);
+  await write(2, null);
+  const siblings = await read();
+  assert.deepEqual(siblings.map(row => row.v).sort(), [1, 2]);
+  await write(3, siblings[0].seen);
+  assert.deepEqual((await read()).map(row => row.v), [3]);
+}
+
 async function timestampsAndTimesToLiveAreKept(client, keyspace) {
   await client.execute(`CREATE TABLE ${keyspace}.t (k int PRIMARY KEY, v int)`);
   await client.execute(`INSERT INTO ${keyspace}.t (k, v) VALUES (1, 1)`, [], { timestamp: 1000 });
@@ -394,6 +418,8 @@ const CHECKS = [
   pageStateCarriesOn,
   batchesWriteToTwoTables,
   countersCount,
+  aTransactionSpansPartitions,
+  aContextSupersedesSiblings,
   timestampsAndTimesToLiveAreKept,
   manyRequestsAtOnce,
   aMegabyteInOneValue,

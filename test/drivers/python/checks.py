@@ -235,6 +235,32 @@ def counters_count(session: Session, keyspace: str) -> None:
     refuses(session, f"INSERT INTO {keyspace}.t (k, n) VALUES (1, 1)", InvalidRequest, "UPDATE")
 
 
+def a_transaction_spans_partitions(session: Session, keyspace: str) -> None:
+    t = f"{keyspace}.t"
+    session.execute(f"CREATE TABLE {t} (k int PRIMARY KEY, v int) WITH transactional_mode = 'full'")
+    session.execute(f"INSERT INTO {t} (k, v) VALUES (1, 10)")
+    move = session.prepare(
+        f"BEGIN TRANSACTION LET a = (SELECT v FROM {t} WHERE k = ?); SELECT a.v, applied(); IF a.v >= ? THEN"
+        f" UPDATE {t} SET v = v - ? WHERE k = 1; UPDATE {t} SET v = ? WHERE k = 2; END IF COMMIT TRANSACTION"
+    )
+    expect(tuple(session.execute(move, (1, 7, 7, 7)).one()), (10, True), "first")
+    expect(tuple(session.execute(move, (1, 7, 7, 8)).one()), (3, False), "second")
+    expect(session.execute(f"SELECT v FROM {t} WHERE k = 2").one().v, 7, "moved")
+
+
+def a_context_supersedes_siblings(session: Session, keyspace: str) -> None:
+    t = f"{keyspace}.t"
+    session.execute(f"CREATE TABLE {t} (k int PRIMARY KEY, v int) WITH conflict_resolution = 'siblings'")
+    write = session.prepare(f"INSERT INTO {t} (k, v) VALUES (1, ?) USING CONTEXT ?")
+    read = session.prepare(f"SELECT v, context() FROM {t} WHERE k = ?")
+    session.execute(write, (1, None))
+    session.execute(write, (2, None))
+    siblings = list(session.execute(read, (1,)))
+    expect(sorted(row[0] for row in siblings), [1, 2], "siblings")
+    session.execute(write, (3, siblings[0][1]))
+    expect([row[0] for row in session.execute(read, (1,))], [3], "resolved")
+
+
 def timestamps_and_times_to_live_are_kept(session: Session, keyspace: str) -> None:
     session.execute(f"CREATE TABLE {keyspace}.t (k int PRIMARY KEY, v int)")
     session.execute(f"INSERT INTO {keyspace}.t (k, v) VALUES (1, 1) USING TIMESTAMP 1000")
@@ -400,6 +426,8 @@ CHECKS = [
     paging_state_carries_on,
     batches_write_to_two_tables,
     counters_count,
+    a_transaction_spans_partitions,
+    a_context_supersedes_siblings,
     timestamps_and_times_to_live_are_kept,
     many_requests_at_once,
     a_megabyte_in_one_value,
