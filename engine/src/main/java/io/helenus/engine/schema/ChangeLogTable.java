@@ -19,6 +19,9 @@ public final class ChangeLogTable {
     /// The log takes up to one window more disk space than its TTL implies.
     private static final int WINDOWS_PER_TTL = 24;
 
+    /// A reader skips the SSTables outside its time range, so merging them only keeps their number in check.
+    private static final int FILES_PER_MERGE = 32;
+
     private static final int FLUSH_SECONDS_MIN = 10;
 
     private ChangeLogTable() {}
@@ -55,7 +58,7 @@ public final class ChangeLogTable {
                                 "MINUTES",
                                 CompactionParams.COMPACTION_WINDOW_SIZE,
                                 Integer.toString(Math.ceilDiv(windowSeconds, 60)),
-                                CompactionParams.EXPIRED_CHECK_SECONDS,
+                                CompactionParams.MIN_THRESHOLD, Integer.toString(FILES_PER_MERGE), CompactionParams.EXPIRED_CHECK_SECONDS,
                                 "0",
                                 CompactionParams.UNSAFE_EXPIRATION,
                                 "true"));
