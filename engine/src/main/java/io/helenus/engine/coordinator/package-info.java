@@ -6,6 +6,7 @@
 /// | `Coordinator` | routes writes, reads, counter updates, lightweight transactions (LWTs) and truncations |
 /// | `ConsistencyLevel` | the consistency levels of the native protocol |
 /// | `CursorWriter` | applies a bulk-loaded SSTable as mutations, for a table with materialized views |
+/// | `ChangeEvents` | records a truncation or a load in a change feed |
 /// | `DecommissionHandover` | drains this node's batchlog and hints before it leaves the cluster |
 ///
 /// The query layer calls `Coordinator` on the thread that serves the request, usually an event loop. `CursorWriter`

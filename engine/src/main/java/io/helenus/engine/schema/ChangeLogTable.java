@@ -58,7 +58,9 @@ public final class ChangeLogTable {
                                 "MINUTES",
                                 CompactionParams.COMPACTION_WINDOW_SIZE,
                                 Integer.toString(Math.ceilDiv(windowSeconds, 60)),
-                                CompactionParams.MIN_THRESHOLD, Integer.toString(FILES_PER_MERGE), CompactionParams.EXPIRED_CHECK_SECONDS,
+                                CompactionParams.MIN_THRESHOLD,
+                                Integer.toString(FILES_PER_MERGE),
+                                CompactionParams.EXPIRED_CHECK_SECONDS,
                                 "0",
                                 CompactionParams.UNSAFE_EXPIRATION,
                                 "true"));

@@ -116,6 +116,19 @@ final class RestoreTableTest {
     }
 
     @Test
+    void aRestoredTableHasANewFeedThatBeginsWithALoad() {
+        run("ALTER TABLE ks.t WITH cdc = {'enabled': true}", "INSERT INTO ks.t (k) VALUES (1)");
+        clock.tick();
+
+        restore("copy", "ks.t");
+        run("INSERT INTO ks.copy (k) VALUES (2)");
+
+        assertThat(rows("SELECT k FROM ks.copy")).hasSize(2);
+        assertThat(rows("SELECT k, operation() FROM CHANGES OF ks.copy"))
+                .containsExactly("{k: null, operation: load}", "{k: 2, operation: insert}");
+    }
+
+    @Test
     void aDroppedKeyspaceIsRestoredWithItsTypesToItsLastMoment() {
         run(
                 "CREATE TYPE ks.point (x int, y int)",
