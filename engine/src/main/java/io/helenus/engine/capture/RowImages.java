@@ -72,12 +72,12 @@ final class RowImages {
     }
 
     private void findRows() {
+        operations();
         TableStore.ChangeLog log = table.store().changeLog();
         if (log != null && log.hasOneRowPerPartition()) {
             stored.put(new byte[] {RowKeys.ROW_END}, new Row());
             return;
         }
-        operations();
         for (Operation each = reader.next(); each != Operation.END; each = reader.next()) {
             if (each == Operation.ENTRY) {
                 stored.putIfAbsent(rowPosition(), new Row());

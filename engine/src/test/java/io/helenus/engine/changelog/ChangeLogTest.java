@@ -142,6 +142,19 @@ final class ChangeLogTest {
     }
 
     @Test
+    void aDeletedRowHasAPreimageInATableWithoutClusteringColumns() {
+        run(
+                "CREATE TABLE ks.kv (k int PRIMARY KEY, v int) WITH cdc = {'enabled': true, 'preimage': true}",
+                "INSERT INTO ks.kv (k, v) VALUES (1, 1)",
+                "UPDATE ks.kv SET v = 2 WHERE k = 1",
+                "DELETE FROM ks.kv WHERE k = 1");
+
+        assertThat(LoggedChange.of(node(), "ks.kv"))
+                .map(change -> change.before() + " -> " + change.after())
+                .containsExactly(" -> null", "(1) -> null", "(2) -> null");
+    }
+
+    @Test
     void aTruncationAndAnImportAreOneEventInEveryBucket() {
         run(
                 "CREATE TABLE ks.events" + COLUMNS + FEED,
