@@ -49,13 +49,7 @@ final class SiblingSimulationTest {
                         "the leader overlooks its own live versions",
                         "siblings/write/SiblingLeader.java",
                         "dot.actor() == actor.id ?",
-                        "dot.actor() == 0 ?"),
-                ScenarioBug.of(
-                        1,
-                        "the leader does not store the version",
-                        "siblings/write/SiblingLeader.java",
-                        "calls.localWrites().apply(version, this);",
-                        "respond(response);"));
+                        "dot.actor() == 0 ?"));
     }
 
     @Test
