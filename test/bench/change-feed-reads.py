@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """The server CPU time of reading a change feed, at QUORUM:
 
-    change-feed-reads.py [--nodes N] [--replicas N] [--rows N] [--rounds N] [--network 127.0.0]
+    change-feed-reads.py [--nodes N] [--replicas N] [--rows N] [--rounds N] [--polls N] [--network 127.0.0]
 
 One table gets --rows inserts of a bigint key and 100 bytes, in four flushes; another gets a thousandth of them. Each
 round scans the large table and reads its whole feed with operation() and position(), in pages of 5,000 rows, and then
@@ -31,7 +31,6 @@ VALUES_UNDESCRIBED_PAGED, PAGING_STATE, HAS_MORE_PAGES = 0x07, 0x08, 0x02
 PAGE_ROWS = 5000
 IN_FLIGHT = 250
 FLUSHES = 4
-POLLS = 1000
 POSITION_BYTES = 37
 CATCH_UP_RATIO_MAX = 3
 POLL_RATIO_MAX = 1.5
@@ -100,7 +99,7 @@ def fill(client: Client, addresses: list[str], rows: dict[str, int]) -> None:
             subprocess.run([LAUNCHER, "node", "--host", address, "flush"], check=True, stdout=subprocess.DEVNULL)
 
 
-def workloads(client: Client, rows: dict[str, int]) -> dict[str, Callable[[], int]]:
+def workloads(client: Client, rows: dict[str, int], poll_count: int) -> dict[str, Callable[[], int]]:
     """Each returns the number of rows or polls."""
 
     def read(expected: int, statement: bytes, *values: bytes | None) -> bytes:
@@ -117,7 +116,7 @@ def workloads(client: Client, rows: dict[str, int]) -> dict[str, Callable[[], in
 
     def polls(table: str) -> Callable[[], int]:
         position = read(rows[table], feeds[table], None)[-POSITION_BYTES:]
-        return lambda: len([read(0, feeds[table], position) for _ in range(POLLS)])
+        return lambda: len([read(0, feeds[table], position) for _ in range(poll_count)])
 
     feeds = {
         table: client.prepare(f"SELECT k, v, operation(), position() FROM CHANGES OF bench.{table} SINCE ?")
@@ -143,6 +142,7 @@ def main() -> None:
     parser.add_argument("--replicas", type=int, default=1)
     parser.add_argument("--rows", type=int, default=1_000_000)
     parser.add_argument("--rounds", type=int, default=20)
+    parser.add_argument("--polls", type=int, default=1000, help="per feed and round")
     parser.add_argument("--network", default="127.0.0")
     options = parser.parse_args()
     addresses = [f"{options.network}.{node + 1}" for node in range(options.nodes)]
@@ -154,7 +154,7 @@ def main() -> None:
         replication = f"{{'class': 'SimpleStrategy', 'replication_factor': {options.replicas}}}"
         client.query(f"CREATE KEYSPACE bench WITH replication = {replication}")
         fill(client, addresses, rows)
-        named = workloads(client, rows)
+        named = workloads(client, rows, options.polls)
         rounds = [[micros_each(each, pids) for each in named.values()] for _ in range(options.rounds)]
     del rounds[:options.rounds // 2]
     for name, micros in zip(named, zip(*rounds)):

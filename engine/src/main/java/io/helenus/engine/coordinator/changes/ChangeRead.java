@@ -73,6 +73,7 @@ public final class ChangeRead implements AutoCloseable {
     private int wanted;
     private @Nullable ChangeMerge merge;
     private long epoch; // at which the replicas were chosen
+    private ChangeId openedAt;
     private boolean hasPeeked;
     private @Nullable LoggedChange peeked;
 
@@ -92,6 +93,7 @@ public final class ChangeRead implements AutoCloseable {
         this.level = level;
         this.wanted = wanted;
         this.monitor = monitor;
+        openedAt = query.from();
     }
 
     /// The next change, which is valid until the next call; null at the horizon.
@@ -171,6 +173,7 @@ public final class ChangeRead implements AutoCloseable {
         merge = replicas;
         epoch = calls.epoch();
         ChangeQuery rest = scanned == 0 ? query : query.from(reached.nextId());
+        openedAt = rest.from();
         if (rest.isEmpty()) {
             return replicas;
         }
@@ -216,7 +219,10 @@ public final class ChangeRead implements AutoCloseable {
         RequestDeadline deadline = RequestDeadline.current();
         long nanos =
                 deadline == null ? calls.timeouts().range().toNanos() : deadline.requireTimeLeft();
-        int changes = (int) (Math.max(0, wanted) * share.fraction * MARGIN + MARGIN_CHANGES);
+        // A replica that needs a second request may have a hot partition, and so most of the
+        // changes.
+        double expected = from.equals(openedAt) ? share.fraction * MARGIN : 1;
+        int changes = (int) (Math.max(0, wanted) * expected + MARGIN_CHANGES);
         int bytes = Math.max(RESPONSE_BYTES_MIN, (int) (RESPONSE_BYTES * share.fraction));
         calls.readChanges(
                 share.node,

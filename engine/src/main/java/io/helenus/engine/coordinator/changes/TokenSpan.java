@@ -2,8 +2,6 @@ package io.helenus.engine.coordinator.changes;
 
 /// The tokens from `first` to `last`, both included; none if `last` is less.
 public record TokenSpan(long first, long last) {
-    public static final TokenSpan ALL = new TokenSpan(Long.MIN_VALUE, Long.MAX_VALUE);
-
     boolean isEmpty() {
         return last < first;
     }

@@ -57,8 +57,9 @@ final class ChangesPage implements ChangeDecoder.Sink, ChangeRead.Monitor {
         ChangeQuery query =
                 new ChangeQuery(
                         new TokenSpan(tokens.first(), tokens.last()), start.change(), horizon);
+        int wanted = plan.select().aggregates() ? Integer.MAX_VALUE : page.rowsWanted();
         boolean hasReachedHorizon;
-        try (ChangeRead read = reader.read(plan.log, query, level, page.rowsWanted(), this)) {
+        try (ChangeRead read = reader.read(plan.log, query, level, wanted, this)) {
             hasReachedHorizon = addChanges(read);
         }
         retention.requireNotPurged(verifiedMicros);
