@@ -41,6 +41,11 @@ final class ClockLimit {
         return pending == null ? CompletableFuture.completedStage(null) : pending;
     }
 
+    /// The time up to which [#sync] needs no write.
+    long synced() {
+        return synced.covered;
+    }
+
     /// The next write replaces a limit that a wrong clock has left.
     synchronized void rewind(long time) {
         stored = new HorizonRows.Limit(Math.min(stored.time(), time), stored.timestamp());

@@ -94,7 +94,7 @@ final class HorizonFinder {
         return shared.local()
                 .whenLoaded(() -> {
                     if (keyspace.areHereOnly()) {
-                        return shared.local().drain(table, shared.clock().issue());
+                        return shared.local().drainAlone(table);
                     }
                     CompletableFuture<Boolean> synced = new CompletableFuture<>();
                     shared.clocks().run(wholeRing(), synced::complete);

@@ -80,6 +80,11 @@ final class HorizonReplica {
         });
     }
 
+    /// The horizon of a table that no other node has. If the disk is full, it stops at the stored limit.
+    CompletionStage<Long> drainAlone(UUID table) {
+        return drain(table, clock.issue()).exceptionallyCompose(_ -> drain(table, limit.synced()));
+    }
+
     private void awaitDrained(
             UUID table, long horizon, long waitedNanos, CompletableFuture<Long> drained) {
         boolean isOver = waitedNanos >= DRAIN_NANOS_MAX;

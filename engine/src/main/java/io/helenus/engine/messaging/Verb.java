@@ -59,7 +59,7 @@ public enum Verb {
     /// Since version 4: what a node has admitted under quotas; one-way, see [io.helenus.engine.fairness].
     QUOTA_USAGE(85, false, Duration.ofSeconds(1)),
     /// Since version 6: the change feed's clocks, horizon and holds; see [io.helenus.engine.horizon].
-    CHANGE_CLOCK(94, false, Duration.ofSeconds(10)),
+    CHANGE_CLOCK(94, true, Duration.ofSeconds(10)), // writes of all service levels share it
     CHANGE_DRAIN(95, false, Duration.ofSeconds(10)),
     CHANGE_HOLD(96, false, Duration.ofSeconds(10)),
     CHANGE_STATE(97, false, Duration.ofSeconds(10)),

@@ -39,8 +39,9 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +72,7 @@ public final class DataCluster {
     private int placesLeft; // for nodes that come later
     private boolean hasLostRows;
     private double brokenConnections;
-    private Predicate<Message> breaking = _ -> false;
+    private BiPredicate<DataNode, Message> breaking = (_, _) -> false;
     private ToLongFunction<Message> delays = _ -> 0;
     private double lostWrites;
     private int messageBytesMax = Integer.MAX_VALUE;
@@ -209,13 +210,13 @@ public final class DataCluster {
 
     private static SchemaTransformation define(
             Schema before, Map<String, Integer> nodes, String cql, long micros) {
-        UUID id = new UUID(7, before.epoch());
+        AtomicLong ids = new AtomicLong(7); // a table with a change feed takes two
         DdlContext context =
                 new DdlContext(
                         nodes,
                         REPLICAS,
                         () -> micros,
-                        () -> id,
+                        () -> new UUID(ids.getAndIncrement(), before.epoch()),
                         false,
                         FunctionSupport.NONE,
                         new ViewWhere(
@@ -455,14 +456,14 @@ public final class DataCluster {
                 && (message.verb() == Verb.READ || message.verb() == Verb.PAXOS);
     }
 
-    /// Chooses further messages whose sender is told that the connection broke.
-    public void breakConnections(Predicate<Message> chosen) {
+    /// Chooses, by recipient and message, further cases in which the sender is told that the connection broke.
+    public void breakConnections(BiPredicate<DataNode, Message> chosen) {
         breaking = chosen;
     }
 
-    boolean breaksConnection(Message message) {
+    boolean breaksConnection(DataNode to, Message message) {
         return brokenConnections > 0 && simulation.happens(brokenConnections)
-                || breaking.test(message);
+                || breaking.test(to, message);
     }
 
     /// Sets by how many nanoseconds each message is delayed beyond the network's latency.

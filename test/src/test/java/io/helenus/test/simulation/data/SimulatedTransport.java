@@ -80,7 +80,7 @@ final class SimulatedTransport implements MessageTransport {
                 bytes,
                 delay == 0 ? delivery : () -> cluster.simulation.after(delay, delivery));
         cluster.sent(process.node, target, message);
-        if (cluster.breaksConnection(message)) { // it may have arrived all the same
+        if (cluster.breaksConnection(target, message)) { // it may have arrived all the same
             drop(to, message, DropReason.CONNECTION_LOST);
         }
     }

@@ -1,0 +1,95 @@
+package io.helenus.test.simulation.data.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.helenus.test.simulation.data.BugInjector;
+import io.helenus.test.simulation.data.harness.ScenarioBug;
+import io.helenus.test.simulation.data.harness.SilentNodes;
+import io.helenus.testing.Effort;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/// Random scenarios of change feeds, and the injected bugs that they must expose.
+@ExtendWith(SilentNodes.class)
+final class FeedSimulationTest {
+    private static final long FIRST_SEED = Long.getLong("helenus.feed.first-seed", 1);
+    private static final long SEEDS = Long.getLong("helenus.feed.seeds", Effort.tries(4, 5_000));
+
+    /// Any change in what nodes do can move a bug to another seed, so the search goes on from the recorded one.
+    private static final long SEARCH_SEEDS = 300;
+
+    static List<ScenarioBug> bugs() {
+        return List.of(
+                ScenarioBug.of(
+                        1,
+                        "a coordinator does not read the replicas' clocks",
+                        "horizon/StampedWrites.java",
+                        "quorums.areMetByThisNode()",
+                        "quorums != null"),
+                ScenarioBug.of(
+                        1,
+                        "a replica's clock ignores the changes that it stores",
+                        "horizon/ReplicaFence.java",
+                        "clock.observe(time);",
+                        "clock.observe(0);"),
+                ScenarioBug.of(
+                        1,
+                        "the horizon passes a hold",
+                        "horizon/Holds.java",
+                        "Math.min(allowed, each.entry.floor())",
+                        "Math.min(allowed, until)"),
+                ScenarioBug.of(
+                        1,
+                        "an overdue hold is dropped without finishing its LWT",
+                        "paxos/LwtHolds.java",
+                        "table != null && !table.replicas().areHereOnly()",
+                        "table != null && table.replicas().areHereOnly()"),
+                ScenarioBug.of(
+                        1,
+                        "an overdue hold is dropped without finishing its transaction",
+                        "transaction/AttemptChanges.java",
+                        "instanceof Lock held)",
+                        "instanceof Lock held && subject.length == 0)"));
+    }
+
+    @Test
+    void consumersGetEveryAcknowledgedWriteOnceAndInOrder() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            run(seed);
+        }
+    }
+
+    private static void run(long seed) {
+        try {
+            new FeedScenario().accept(seed);
+        } catch (AssertionError e) {
+            FeedScenario.explain(seed);
+            throw e;
+        }
+    }
+
+    /// The engine's source may have changed.
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void aBugCanBeInjected(ScenarioBug seeded) throws IOException {
+        seeded.assertInjectable();
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @MethodSource("bugs")
+    void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {
+        Map.Entry<Long, String> found =
+                BugInjector.firstFailure(
+                        seeded.bug(), FeedScenario.class, seeded.seed(), SEARCH_SEEDS);
+        assertThat(found).as("within %d seeds from %d", SEARCH_SEEDS, seeded.seed()).isNotNull();
+        System.out.printf("feed: %s: %s%n", seeded, found.getValue());
+        run(found.getKey());
+    }
+}
