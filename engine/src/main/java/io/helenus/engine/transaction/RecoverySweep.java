@@ -13,7 +13,9 @@ import io.helenus.engine.replica.WriteOrigin;
 import io.helenus.engine.replica.protocol.WritePayload;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -59,6 +61,20 @@ final class RecoverySweep {
         loggedNanos = services.nanoTime() - LOG_AGAIN_NANOS;
         this.services = services;
         watchList = services.paxos().server().watchList();
+        isUseNoted = wasUsedBefore();
+    }
+
+    /// A node that has never had a transactional table starts no task at all.
+    private boolean wasUsedBefore() {
+        TableStore paxos = services.storage().table(PaxosStateRow.table());
+        if (paxos == null) {
+            return false;
+        }
+        try (LocalRegisters registers = open(paxos)) {
+            return registers.areInUse();
+        } catch (CorruptSSTableException | UncheckedIOException _) {
+            return true; // the scan reports it
+        }
     }
 
     void start() {
@@ -68,7 +84,12 @@ final class RecoverySweep {
         }
         long placement = services.environment().replicas().version();
         if (placement != scannedPlacement || services.nanoTime() - scannedNanos > SCAN_NANOS) {
-            runAlone(isScanning, () -> scan(paxos, placement));
+            if (isUseNoted
+                    || services.storage().tables().stream().anyMatch(this::isTransactional)) {
+                runAlone(isScanning, () -> scan(paxos, placement));
+            } else {
+                scanned(placement);
+            }
         }
         if (watchList.size() > 0) {
             runAlone(isSweeping, () -> sweep(paxos));
@@ -93,15 +114,16 @@ final class RecoverySweep {
     }
 
     /// The watch list lacks the registers from before a restart, those that were streamed to this node, and those of which
-    /// it got only the commit. A node that has never had a transactional table skips the scan.
+    /// it got only the commit.
     private void scan(TableStore paxos, long placement) {
+        noteUse();
         try (LocalRegisters registers = open(paxos)) {
-            if (registers.areInUse()
-                    || services.storage().tables().stream().anyMatch(this::isTransactional)) {
-                noteUse();
-                registers.watchUnsettled(watchList);
-            }
+            registers.watchUnsettled(watchList);
         }
+        scanned(placement);
+    }
+
+    private void scanned(long placement) {
         scannedPlacement = placement;
         scannedNanos = services.nanoTime();
     }
