@@ -26,7 +26,7 @@ single              30  compare.sh --rounds 1 --only write,read,scan,timeseries,
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
 tls                  6  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          17  replicated.sh --warmup 10 --seconds 10 --peer PEER --results RESULTS
-transactions         4  transactions.sh --peer PEER --results RESULTS
+transactions         8  transactions.sh --peer PEER --results RESULTS
 latency             16  latency.sh --peer PEER --results RESULTS
 first-minute         3  first-minute.sh --results RESULTS
 projection           3  projection.py

@@ -12,7 +12,7 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 . test/bench/options.sh
 . test/bench/servers.sh
 
-sizes=2,10,100 heap=1G warmup=5 max_warmup=20 seconds=6 peer=${HELENUS_PEER:-}
+sizes=2,10,100 heap=1G warmup=5 max_warmup=60 seconds=8 peer=${HELENUS_PEER:-}
 take_options 'sizes heap warmup max-warmup seconds first-address' 'results peer' "$@"
 connection=(--consistency LOCAL_QUORUM --replication 3)
 
