@@ -39,12 +39,14 @@ final class ExplainTest {
                 WHERE v IS NOT NULL AND k IS NOT NULL PRIMARY KEY (v, k);
             CREATE TABLE ks.counts (k int PRIMARY KEY, n counter);
             CREATE TABLE ks.queue (k int, c int, v int, PRIMARY KEY (k, c));
+            CREATE TABLE ks.ledger (k int PRIMARY KEY, v int) WITH transactional_mode = 'full';
             CREATE TABLE ks.explain (analyze int PRIMARY KEY);
             CREATE ROLE app WITH LOGIN = true
                 AND HASHED PASSWORD = '$2a$04$HelenusTestSaltHelenueQ5r9eEawlY2LQIKsgnoPkS.XYW1.ZE2';
             GRANT SELECT ON KEYSPACE ks TO app;
             GRANT MODIFY ON ks.t TO app;
             GRANT MODIFY ON ks.counts TO app;
+            GRANT MODIFY ON ks.ledger TO app;
             GRANT SELECT ON system_views.settings TO app
             """;
 
@@ -118,6 +120,9 @@ final class ExplainTest {
                     UPDATE t SET v = 1 WHERE a = 1 AND b = 1 AND c = 1 AND d = 1 IF w = 'x' | condition | IF on (w)
                     UPDATE t SET l[0] = 1 WHERE a = 1 AND b = 1 AND c = 1 AND d = 1 | condition | reads the row of ks.t before it writes
                     UPDATE counts SET n = n + 1 WHERE k = 1 | access | counter write through a leader replica
+                    UPDATE ledger SET v = 1 WHERE k = 1 | access | transaction
+                    UPDATE ledger SET v = 1 WHERE k = 1 | consistency | SERIAL, as the table is transactional: waits for 1 replica
+                    SELECT * FROM ledger WHERE k = 1 | consistency | SERIAL, as the table is transactional: waits for 1 replica
                     """)
     void describesThePlan(String statement, String step, String detail) {
         assertThat(explain(statement).details(step)).containsExactly(detail);

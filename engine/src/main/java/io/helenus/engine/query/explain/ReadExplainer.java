@@ -25,6 +25,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.transaction.PartitionRead;
 import io.helenus.engine.types.Names;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
@@ -71,8 +72,12 @@ public final class ReadExplainer {
                         : describePartitions(command, indexed);
         List<RowFilter> filters = describeConditions(indexed);
         describeResult();
-        describeConsistency(keyspace, level, isLocal);
-        coverage.checkAvailability(set -> keyspace.requireAlive(set, level), out);
+        if (PartitionRead.isNeededFor(command)) {
+            coverage.describeTransaction(out);
+        } else {
+            describeConsistency(keyspace, level, isLocal);
+            coverage.checkAvailability(set -> keyspace.requireAlive(set, level), out);
+        }
         new ReadAdvisor(plan, schema, out).advise(command, !indexed.isEmpty(), filters);
         return coverage;
     }

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.explain;
 
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.KeyspaceReplicas;
 import io.helenus.engine.placement.ReplicaNode;
@@ -116,6 +117,13 @@ public final class ReplicaCoverage {
                         node.datacenter(),
                         node.rack(),
                         node.isSelf() ? ", coordinator" : node.isUp() ? "" : ", down");
+    }
+
+    /// Describes the consistency of a statement that runs as a transaction, and checks its availability.
+    void describeTransaction(Explanation out) {
+        String quorum = Explanation.count(keyspace.required(ConsistencyLevel.SERIAL), "replica");
+        out.add(Step.CONSISTENCY, "SERIAL, as the table is transactional: waits for " + quorum);
+        checkAvailability(set -> keyspace.requireAlive(set, ConsistencyLevel.SERIAL), out);
     }
 
     /// Adds an error if the statement would be refused because replicas are down.

@@ -39,6 +39,7 @@ public final class WriteExplainer {
     private final Set<String> counterTables = new HashSet<>();
     private int statements;
     private boolean isConditional;
+    private boolean isTransactional;
 
     /// @param workspace whose evaluation has been started for the request
     public WriteExplainer(Schema schema, Request request, Workspace workspace, Explanation out) {
@@ -52,6 +53,7 @@ public final class WriteExplainer {
     public void add(ModificationPlan plan, ReplicatedTable stored) {
         TableSchema table = plan.table();
         statements++;
+        isTransactional |= stored.isTransactional();
         out.add(Step.STATEMENT, plan.summary() + " " + name(table));
         Target target =
                 keyspaces.computeIfAbsent(
@@ -112,13 +114,16 @@ public final class WriteExplainer {
     /// On a single node, a batch is one commit log record.
     private boolean usesBatchlog(@Nullable BatchKind batch, int partitions) {
         return batch == BatchKind.LOGGED
+                && !isTransactional
                 && partitions > 1
                 && !keyspaces.values().stream().allMatch(each -> each.replicas().areHereOnly());
     }
 
     private String access(@Nullable BatchKind batch, int partitions) {
         String path;
-        if (isConditional) {
+        if (isTransactional) {
+            path = "transaction";
+        } else if (isConditional) {
             path = "lightweight transaction (Paxos)";
         } else if (!counterTables.isEmpty()) {
             path = "counter write through a leader replica";
@@ -139,6 +144,20 @@ public final class WriteExplainer {
         out.add(Step.PARTITIONS, tokens.size() + " by key" + scope + token);
         ReplicaCoverage coverage = ReplicaCoverage.ofPartitions(replicas);
         tokens.forEach(coverage::addPartition);
+        if (isTransactional) {
+            coverage.describeTransaction(out);
+        } else {
+            describeConsistency(replicas, coverage, scope);
+        }
+        coverage.naturalReplicas()
+                .forEach((label, share) -> out.add(Step.REPLICA, label + ": " + share + scope));
+        coverage.pendingReplicas()
+                .forEach((label, share) ->
+                        out.add(Step.REPLICA, label + ": pending for " + share + scope));
+    }
+
+    private void describeConsistency(
+            KeyspaceReplicas replicas, ReplicaCoverage coverage, String scope) {
         if (isConditional) {
             String quorum = count(replicas.required(request.serialConsistency), "replica");
             out.add(Step.CONSISTENCY, request.serialConsistency + ": Paxos waits for " + quorum);
@@ -150,11 +169,6 @@ public final class WriteExplainer {
         coverage.checkAvailability(
                 set -> replicas.requireAliveForWrite(set, request.consistency, substitutes(set)),
                 out);
-        coverage.naturalReplicas()
-                .forEach((label, share) -> out.add(Step.REPLICA, label + ": " + share + scope));
-        coverage.pendingReplicas()
-                .forEach((label, share) ->
-                        out.add(Step.REPLICA, label + ": pending for " + share + scope));
     }
 
     private SloppyQuorumSubstitutes substitutes(ReplicaSet set) {
