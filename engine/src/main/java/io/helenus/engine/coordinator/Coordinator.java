@@ -105,16 +105,7 @@ public final class Coordinator {
         counterClock = new CounterClock(environment.hostId(), environment.wallMicros());
         environment.clock().track(counterClock);
         barrier = new DurabilityBarrier(storage, environment);
-        // Counter tables have no LWTs, so a slow LWT need not hold up increments that share its
-        // lock stripe.
-        PartitionLocks counterLocks = new PartitionLocks(environment.queued());
-        counters =
-                new CounterLeader(
-                        this::newReads,
-                        this::readFailed,
-                        counterLocks,
-                        counterClock,
-                        environment.queued());
+        counters = newCounterLeader();
         replicas = environment.replicas();
         rateLimiter =
                 new PartitionRateLimiter(
@@ -201,6 +192,14 @@ public final class Coordinator {
                         environment.missed(),
                         environment.epochs(),
                         environment.nanoTime());
+    }
+
+    private CounterLeader newCounterLeader() {
+        // Counter tables have no LWTs, so a slow LWT need not hold up increments that share its
+        // lock stripe.
+        PartitionLocks counterLocks = new PartitionLocks(environment.queued());
+        return new CounterLeader(
+                this::newReads, this::readFailed, counterLocks, counterClock, environment.queued());
     }
 
     /// There are other nodes: asks them, and answers them, by messages.
