@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.paxos.LocalRegisters;
+import io.helenus.engine.paxos.PaxosStateRow;
 import io.helenus.engine.paxos.RegisterSession;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.storage.Cql;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.transaction.Holder.CommitRecord;
 import io.helenus.engine.transport.Eventually;
@@ -144,9 +147,21 @@ final class RecoveryTest {
         }
     }
 
+    private boolean areRegistersInUse() {
+        TableStore paxos = Objects.requireNonNull(node.storage().table(PaxosStateRow.table()));
+        try (LocalRegisters registers =
+                new LocalRegisters(paxos, node.storage().newReadContext(), 0)) {
+            return registers.areInUse();
+        }
+    }
+
     @Test
-    void scansBecomeWholeAfterARestartWithoutAnyRequest() throws IOException {
-        abandon(new Inserts(true, "a", "b", "home"), 2_000);
+    void scansBecomeWholeAfterARestartEvenIfTheModeIsOff() throws IOException {
+        abandon(new Inserts(true, "a", "b", "home"), 3_000);
+        for (String table : List.of("a", "b", "home")) {
+            execute("ALTER TABLE ks.%s WITH transactional_mode = 'off'".formatted(table));
+        }
+        Eventually.until("the node has noted its use of registers", this::areRegistersInUse);
         node.close();
         start();
 
