@@ -7,6 +7,7 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.query.sharing.LoopRequest;
+import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Where the copies of a change are in a cluster, and how repair and streaming restore them. Writes are at `ALL`.
+/// Where the copies of a change are in a cluster, and how repair restores them. Writes are at `ALL`.
 @Tag("ci")
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 final class ChangeLogClusterTest {
@@ -101,15 +102,20 @@ final class ChangeLogClusterTest {
                 .anyMatch(change -> change.stream() != ChangeStreams.bucketEnd(change.stream()));
     }
 
+    private static void loseRows(TableStore table) throws IOException {
+        table.flush().join();
+        table.replace(table.sstables(), List.of());
+    }
+
     @Test
-    void repairCopiesChangesAndMakesNone() {
+    void repairCopiesChangesAndMakesNone() throws IOException {
         create("three", "rf3", "{'enabled': true}");
         writeKeys("three.t");
         List<LoggedChange> all = LoggedChange.of(node(0), "three.t");
         for (int lost : List.of(1, 2)) {
-            LoggedChange.store(node(lost), "three.t").truncate().join();
+            loseRows(LoggedChange.store(node(lost), "three.t"));
         }
-        LoggedChange.log(node(1), "three.t").truncate().join();
+        loseRows(LoggedChange.log(node(1), "three.t"));
 
         run(0, "SELECT * FROM three.t WHERE k IN (1, 2, 3)"); // read repair
         assertThat(LoggedChange.of(node(1), "three.t")).isEmpty();
