@@ -38,6 +38,8 @@ indexes             15  indexes.sh --peer PEER
 vectors             25  vectors.sh --peer PEER
 views                2  cluster-views.sh --rows 150000
 aggregates          15  aggregates.sh --peer PEER
+feed-reads           2  change-feed-reads.py
+feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000
 compaction          12  compaction.sh --peer PEER
 bulk-replicas        6  bulk-replicas.py
 repair-bootstrap    12  repair-bootstrap.sh PEER
