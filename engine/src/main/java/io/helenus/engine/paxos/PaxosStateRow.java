@@ -227,7 +227,7 @@ public final class PaxosStateRow {
     }
 
     boolean areRegistersInUse(TableStore paxos, ReadContext context) {
-        return readRow(paxos, context, TABLE.id(), OWN_PARTITION, ReadMode.SCAN)
+        return readRow(paxos, context, TABLE.id(), OWN_PARTITION, ReadMode.FILL)
                 && row.wrap(result.array(), result.offset(), result.length()).hasLiveness();
     }
 
