@@ -233,6 +233,7 @@ abstract class ModuleDirections {
                         "engine.replica.protocol",
                         "engine.siblings",
                         "engine.siblings.write",
+                        "engine.transaction",
                         "engine.view.update",
                         "engine.tracing"),
                 Layer.of(

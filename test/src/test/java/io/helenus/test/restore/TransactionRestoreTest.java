@@ -20,7 +20,9 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +32,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Transactions write to two tables on three nodes whose clocks differ by seconds, so that a cut by arrival time splits
-/// most of them. Both tables are restored to several moments, one after the other.
+/// `RESTORE TABLE` to moments at which transactions are in progress.
 @Tag("ci")
 @Timeout(600)
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
@@ -39,6 +40,7 @@ final class TransactionRestoreTest {
     private static final String NETWORK = "127.0.47.";
     private static final int FIRST_HOST = 121;
     private static final Duration SKEW = Duration.ofSeconds(2);
+    private static final Duration STALL = Duration.ofSeconds(40);
     private static final List<String> TABLES = List.of("single.accounts", "pair.accounts");
     private static final int ACCOUNTS = 12;
     private static final int REQUESTS = 120;
@@ -64,6 +66,7 @@ final class TransactionRestoreTest {
         nodes.reversed().forEach(Helenus::close);
     }
 
+    /// The clocks of the three nodes differ by seconds, so a cut by arrival time would split most transactions.
     @Test
     void twoTablesAreRestoredWithTheSameWholeTransactions() throws IOException {
         startNodes();
@@ -79,7 +82,9 @@ final class TransactionRestoreTest {
         }
         moments.add(history.get(REQUESTS / 2).ended().plus(SKEW));
         for (int i = 0; i < moments.size(); i++) {
-            check(history, moments.get(i), restore(moments.get(i), "copy" + i));
+            restore("single", "copy" + i, moments.get(i));
+            restore("pair", "copy" + i, moments.get(i));
+            check(history, moments.get(i), "copy" + i);
         }
         execute(
                 "BEGIN TRANSACTION %s; %s; COMMIT TRANSACTION"
@@ -87,6 +92,63 @@ final class TransactionRestoreTest {
                                 new Account("single.copy0", 0).update(-1),
                                 new Account("pair.copy0", 1).update(-1)));
         assertThat(requestsOf(new Account("pair.copy0", 1))).contains(-1);
+    }
+
+    /// The clock skips ahead at its first reading in a transaction, at its second in the next one, and so on. In the middle
+    /// of such a gap a transaction is locked, committed or partly applied, and stays so beyond the look-ahead.
+    @Test
+    void aTransactionThatStallsAtAnyStepIsRestoredWholeOrNotAtAll() throws IOException {
+        AtomicInteger readingsLeft = new AtomicInteger();
+        Instant start = Instant.parse("2030-01-01T00:00:00Z");
+        InstantSource clock =
+                () -> {
+                    if (readingsLeft.decrementAndGet() == 0) {
+                        skipped = skipped.plus(STALL);
+                    }
+                    return start.plus(skipped);
+                };
+        nodes.add(builder("alone", clock).start());
+        createTable("single", 1);
+        List<Integer> outcomes = new ArrayList<>();
+        for (int request = 1; readingsLeft.get() <= 0; request++) {
+            int number = request;
+            Instant moment = start.plus(skipped).plus(STALL.dividedBy(2));
+            readingsLeft.set(number);
+            execute(transaction(accounts("accounts").map(each -> each.update(number)).toList()));
+            if (readingsLeft.getAndUpdate(left -> left > 0 ? Integer.MAX_VALUE : left) <= 0) {
+                restore("single", "copy" + number, moment);
+                outcomes.add(
+                        (int)
+                                accounts("copy" + number)
+                                        .filter(each -> requestsOf(each).contains(number))
+                                        .count());
+            }
+        }
+        assertThat(outcomes).containsOnly(0, 3);
+    }
+
+    private static Stream<Account> accounts(String table) {
+        return Stream.of(0, 1, 2).map(id -> new Account("single." + table, id));
+    }
+
+    private static String transaction(List<String> updates) {
+        return "BEGIN TRANSACTION %s; COMMIT TRANSACTION".formatted(String.join("; ", updates));
+    }
+
+    private Helenus.Builder builder(String name, InstantSource clock) {
+        Helenus.Builder node =
+                Helenus.embedded()
+                        .clock(clock.withZone(ZoneOffset.UTC))
+                        .dataDirectory(directory.resolve(name))
+                        .set("backup_location", directory.resolve("location").toUri().toString())
+                        .set("num_tokens", "4")
+                        .set("memory_total", "128MiB")
+                        .set("commitlog_segment_size", "1MiB");
+        for (String timeout :
+                List.of("read_request", "range_request", "write_request", "cas_contention")) {
+            node.set(timeout + "_timeout", "60s"); // for a busy machine
+        }
+        return node;
     }
 
     private Instant now() {
@@ -97,25 +159,12 @@ final class TransactionRestoreTest {
         int port = FreePorts.at(NETWORK + FIRST_HOST).getPort();
         for (int i = 0; i < 3; i++) {
             Duration offset = SKEW.multipliedBy(i - 1);
-            InstantSource clock = () -> now().plus(offset);
-            Helenus.Builder node =
-                    Helenus.embedded()
-                            .clock(clock.withZone(ZoneOffset.UTC))
-                            .dataDirectory(directory.resolve("node" + i))
-                            .set(
-                                    "backup_location",
-                                    directory.resolve("location").toUri().toString())
+            nodes.add(
+                    builder("node" + i, () -> now().plus(offset))
                             .set("listen_address", NETWORK + (FIRST_HOST + i))
                             .set("storage_port", Integer.toString(port))
                             .set("seeds", NETWORK + FIRST_HOST)
-                            .set("num_tokens", "4")
-                            .set("memory_total", "128MiB")
-                            .set("commitlog_segment_size", "1MiB");
-            for (String timeout :
-                    List.of("read_request", "range_request", "write_request", "cas_contention")) {
-                node.set(timeout + "_timeout", "60s"); // for a busy machine
-            }
-            nodes.add(node.start());
+                            .start());
         }
     }
 
@@ -158,31 +207,22 @@ final class TransactionRestoreTest {
         Instant begun = now();
         nodes.get(random.nextInt(nodes.size()))
                 .session()
-                .execute(
-                        updates.size() == 1
-                                ? updates.getFirst()
-                                : "BEGIN TRANSACTION %s; COMMIT TRANSACTION"
-                                        .formatted(String.join("; ", updates)));
+                .execute(updates.size() == 1 ? updates.getFirst() : transaction(updates));
         return new Request(accounts, begun, now());
     }
 
-    /// @return the name of the new tables
-    private String restore(Instant moment, String name) throws IOException {
-        for (String keyspace : List.of("single", "pair")) {
-            execute(
-                    "RESTORE TABLE %s.%s FROM TABLE %s.accounts WITH restore_timestamp = %d"
-                            .formatted(keyspace, name, keyspace, moment.toEpochMilli()));
-            String select =
-                    "SELECT status, message FROM system_views.restores WHERE keyspace_name = '%s' AND table_name = '%s'"
-                            .formatted(keyspace, name);
-            Waiting.until(
-                    "restored",
-                    () -> "running".equals(execute(select).one().get(0)) ? "running" : null);
-            assertThat(execute(select).one().get(0))
-                    .as("%s", execute(select).one())
-                    .isEqualTo("completed");
-        }
-        return name;
+    private void restore(String keyspace, String name, Instant moment) throws IOException {
+        execute(
+                "RESTORE TABLE %s.%s FROM TABLE %s.accounts WITH restore_timestamp = %d"
+                        .formatted(keyspace, name, keyspace, moment.toEpochMilli()));
+        String select =
+                "SELECT status, message FROM system_views.restores WHERE keyspace_name = '%s' AND table_name = '%s'"
+                        .formatted(keyspace, name);
+        Waiting.until(
+                "restored",
+                () -> "running".equals(execute(select).one().get(0)) ? "running" : null);
+        EmbeddedResult.Row result = execute(select).one();
+        assertThat(result.get(0)).as("%s", result).isEqualTo("completed");
     }
 
     private List<Integer> requestsOf(Account account) {

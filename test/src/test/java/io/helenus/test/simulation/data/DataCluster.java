@@ -75,6 +75,7 @@ public final class DataCluster {
     private BiPredicate<DataNode, Message> breaking = (_, _) -> false;
     private ToLongFunction<Message> delays = _ -> 0;
     private double lostWrites;
+    private @Nullable Verb lostRequests;
     private int messageBytesMax = Integer.MAX_VALUE;
     private int requests;
     private @Nullable DataNode avoided;
@@ -438,7 +439,15 @@ public final class DataCluster {
         return messageBytesMax;
     }
 
+    /// Has the network lose every request of a verb; null for none.
+    public void setLostRequests(@Nullable Verb verb) {
+        lostRequests = verb;
+    }
+
     boolean loses(Message message) {
+        if (message.verb() == lostRequests && message.kind() == Message.Kind.REQUEST) {
+            return true;
+        }
         return lostWrites > 0
                 && message.kind() == Message.Kind.REQUEST
                 && message.verb() == Verb.WRITE

@@ -187,6 +187,7 @@ final class ActivationTest {
         cluster.simulation.runFor(5 * SECOND);
 
         assertThat(transaction.appliedRows(replicas.getFirst())).isEqualTo(2);
-        assertThat(TransactionScenario.isRecovered(cluster)).isTrue();
+        cluster.await(
+                "no lock or record is left", 10, () -> TransactionScenario.isRecovered(cluster));
     }
 }

@@ -15,7 +15,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /// Cuts a coordinator off after its first message of a transaction, then after its second, and so on.
 @ExtendWith(SilentNodes.class)
 final class CoordinatorDeathTest {
-    private static final int RECOVERY_SECONDS = 5;
+    /// A replica stops watching a partition up to two seconds after its release.
+    private static final int RECOVERY_SECONDS = 7;
+
     private static final List<ListRow> ROWS =
             List.of(
                     new ListRow(ListRow.WIDE, 1, 0),

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// A transaction that appends one value to some rows, and whose client does not wait.
+/// A transaction that appends one value to some rows, with that value as its request token. Its client does not wait.
 final class ScriptedTransaction implements Reply {
     private final Operator.Script script;
     private final List<ListRow> rows;
@@ -33,7 +33,10 @@ final class ScriptedTransaction implements Reply {
                         .map(row -> row.append(value) + "; ")
                         .collect(
                                 Collectors.joining(
-                                        "", "BEGIN TRANSACTION ", "COMMIT TRANSACTION")));
+                                        "",
+                                        "BEGIN TRANSACTION USING REQUEST TOKEN '%d' "
+                                                .formatted(value),
+                                        "COMMIT TRANSACTION")));
     }
 
     void send(DataNode coordinator) {

@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs the scenario of a seed (invariants: see the package).
 public final class TransactionScenario implements LongConsumer {
-    private static final long FAULTS_NANOS = 10 * SECOND;
+    /// Faults stall most requests. Before them, many requests overlap closely.
+    private static final long CALM_NANOS = 2 * SECOND;
+
+    private static final long FAULTS_NANOS = 8 * SECOND;
     private static final int CLIENTS = 5;
     private static final int RECOVERY_SECONDS_MAX = 20;
 
@@ -87,6 +90,7 @@ public final class TransactionScenario implements LongConsumer {
             cluster.nodes.forEach(DataNode::start);
             awaitWholeCluster();
             clients.begin(CLIENTS);
+            simulation.runFor(CALM_NANOS);
             if (activates) {
                 simulation.after(
                         simulation.between(SECOND, FAULTS_NANOS / 2),

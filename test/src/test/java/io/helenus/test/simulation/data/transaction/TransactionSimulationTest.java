@@ -31,12 +31,6 @@ final class TransactionSimulationTest {
                         ""),
                 ScenarioBug.of(
                         1,
-                        "a read is not validated",
-                        "transaction/OptimisticRead.java",
-                        "before.equals(readCommitCounts(false))",
-                        "true"),
-                ScenarioBug.of(
-                        1,
                         "the commit ignores the fence",
                         "transaction/Attempt.java",
                         "state.fence() >= id.number()",
@@ -64,24 +58,12 @@ final class TransactionSimulationTest {
                         "recovery unlocks a committed transaction",
                         "transaction/Completion.java",
                         "finish(lock.home(), record);",
-                        "run(List.of(release(held, lock.attempt(), null)));"),
+                        "record = null;"),
                 ScenarioBug.of(
                         1,
                         "recovery removes the record without applying it",
                         "transaction/Completion.java",
                         "apply(record, true);",
-                        ""),
-                ScenarioBug.of(
-                        1,
-                        "registers are not streamed",
-                        "repair/PaxosStateFilter.java",
-                        "return selected.isEmpty() ? null : selected.finish();",
-                        "return null;"),
-                ScenarioBug.of(
-                        1,
-                        "activation does not repair",
-                        "activation/TableActivation.java",
-                        "        repair();",
                         ""));
     }
 

@@ -9,6 +9,8 @@
 /// | `StepAmbush` | kills or pauses a node between two of its protocol messages |
 /// | `TransactionSimulationTest` | random scenarios, and the injected bugs that they must expose |
 /// | `CoordinatorDeathTest` | kills a coordinator after each message of a transaction in turn |
+/// | `RangeMovementTest` | moves the ranges of an unfinished transaction |
+/// | `ScriptedTransaction` | the transaction of the directed tests |
 /// | `ActivationTest` | switches `transactional_mode` on and off |
 ///
 /// # Invariants
