@@ -172,7 +172,7 @@ def await_progress(phase: str, banks: list[Bank], running: list[Future[None]]) -
             if future.done():
                 future.result()
         done = [[now - then for now, then in zip(bank.completed, old)] for bank, old in zip(banks, before)]
-        if min(map(min, done)) >= 2:
+        if min(min(each) for each in done) >= 2:
             break
         assert time.monotonic() < deadline, f"{phase}: some clients make no progress: {done}"
         time.sleep(0.1)

@@ -87,6 +87,7 @@ class QueryConformanceTest {
                         .dataDirectory(directory)
                         .clock(CLOCK)
                         .set("auto_snapshot", "false")
+                        .set("cas_contention_timeout", "60s")
                         .set("user_defined_functions_enabled", "true")
                         .set("dynamic_data_masking_enabled", "true")
                         .start();

@@ -28,7 +28,11 @@ final class TransactionLimitsTest {
 
     @Test
     void aShortTextCannotMultiplyALargeValue(@TempDir Path directory) throws IOException {
-        try (Helenus node = Helenus.embedded().dataDirectory(directory).start()) {
+        try (Helenus node =
+                Helenus.embedded()
+                        .dataDirectory(directory)
+                        .set("cas_contention_timeout", "60s")
+                        .start()) {
             LocalNode client = new LocalNode(node);
             client.run(
                     "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",

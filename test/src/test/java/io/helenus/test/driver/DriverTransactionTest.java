@@ -26,6 +26,11 @@ final class DriverTransactionTest {
         return name;
     }
 
+    private static void update(CqlSession session, String rest) {
+        session.execute(
+                "BEGIN TRANSACTION USING TIMEOUT 1m UPDATE %s; COMMIT TRANSACTION".formatted(rest));
+    }
+
     @ParameterizedTest
     @EnumSource(Wire.class)
     void aRetryWithItsTokenGetsTheFirstResult(Wire wire, SharedServer server) {
@@ -34,7 +39,7 @@ final class DriverTransactionTest {
         PreparedStatement open =
                 session.prepare(
                         """
-                        BEGIN TRANSACTION USING REQUEST TOKEN :request
+                        BEGIN TRANSACTION USING REQUEST TOKEN :request AND TIMEOUT 1m
                           LET a = (SELECT * FROM %1$s WHERE p = :p AND c = 0);
                           IF a IS NULL THEN
                             INSERT INTO %1$s (p, c, v) VALUES (:p, 0, :v);
@@ -68,18 +73,18 @@ final class DriverTransactionTest {
         PreparedStatement select =
                 session.prepare(
                         """
-                        BEGIN TRANSACTION
+                        BEGIN TRANSACTION USING TIMEOUT 1m
                           LET a = (SELECT * FROM %1$s WHERE p = 1 AND c = 1);
                           SELECT * FROM %2$s WHERE p = ?;
                         COMMIT TRANSACTION
                         """
                                 .formatted(createTable(session, keyspace + ".first"), read));
-        session.execute("UPDATE %s SET v = 1 WHERE p = 1 AND c IN (1, 2, 3)".formatted(read));
+        update(session, read + " SET v = 1 WHERE p = 1 AND c IN (1, 2, 3)");
         assertThat(session.execute(select.bind(1).setPageSize(1)).getAvailableWithoutFetching())
                 .isEqualTo(3);
 
         session.execute("ALTER TABLE %s ADD added text".formatted(read));
-        session.execute("UPDATE %s SET added = 'x' WHERE p = 1 AND c = 1".formatted(read));
+        update(session, read + " SET added = 'x' WHERE p = 1 AND c = 1");
 
         Row row = Objects.requireNonNull(session.execute(select.bind(1)).one());
         assertThat(row.getFormattedContents()).isEqualTo("[p:1, c:1, added:'x', v:1]");
@@ -91,7 +96,7 @@ final class DriverTransactionTest {
         CqlSession session = server.session(wire);
         String text =
                 """
-                BEGIN TRANSACTION
+                BEGIN TRANSACTION USING TIMEOUT 1m
                   LET a = (SELECT * FROM %1$s WHERE p = 1 AND c = 1);
                   IF a.v = 1 THEN DELETE FROM %1$s WHERE p = 2; END IF
                 COMMIT TRANSACTION

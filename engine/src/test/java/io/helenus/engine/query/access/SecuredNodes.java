@@ -21,6 +21,7 @@ final class SecuredNodes {
                 .dataDirectory(directory)
                 .nativeAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .set("auto_snapshot", "false")
+                .set("cas_contention_timeout", "60s")
                 .set("user_defined_functions_enabled", "true")
                 .set("dynamic_data_masking_enabled", "true")
                 .set("authenticator", "PasswordAuthenticator")
