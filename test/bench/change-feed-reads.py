@@ -3,13 +3,14 @@
 
     change-feed-reads.py [--nodes N] [--replicas N] [--rows N] [--rounds N] [--polls N] [--network 127.0.0]
 
-One table gets --rows inserts of a bigint key and 100 bytes, in four flushes; another gets a thousandth of them. Each
-round scans the large table and reads its whole feed with operation() and position(), in pages of 5,000 rows, and then
-polls both feeds from their last row. The first half of the rounds is warm-up, and JIT compiler threads are not counted.
-The client speaks the protocol itself, because a driver would take more CPU than the nodes.
+One table gets --rows inserts of a bigint key and 100 bytes, in four flushes; another gets a thousandth of
+them. Each round scans the large table and reads its whole feed with operation() and position(), in pages
+of 5,000 rows, and then polls both feeds from their last row. The first half of the rounds is warm-up, and
+JIT compiler threads are not counted. The client speaks the protocol itself, because a driver would take
+more CPU than the nodes.
 
-Fails if a row count is wrong, if the feed costs over three times the scan, or if an empty poll of the large feed costs
-over 1.5 times that of the small one."""
+Fails if a row count is wrong, if the feed costs over three times the scan, or if an empty poll of the
+large feed costs over 1.5 times that of the small one."""
 
 import argparse
 import os
@@ -86,8 +87,9 @@ def execution(statement: bytes, level: int, values: tuple[bytes | None, ...], st
 
 
 def fill(client: Client, addresses: list[str], rows: dict[str, int]) -> None:
+    definition = "(k bigint PRIMARY KEY, v blob) WITH cdc = {'enabled': true}"
     for table in rows:
-        client.query(f"CREATE TABLE bench.{table} (k bigint PRIMARY KEY, v blob) WITH cdc = {{'enabled': true}}")
+        client.query(f"CREATE TABLE bench.{table} {definition}")
     for part in range(FLUSHES):
         for table, count in rows.items():
             insert = client.prepare(f"INSERT INTO bench.{table} (k, v) VALUES (?, ?)")
@@ -96,7 +98,8 @@ def fill(client: Client, addresses: list[str], rows: dict[str, int]) -> None:
                 values = [(struct.pack(">q", key), os.urandom(100)) for key in keys[at:at + IN_FLIGHT]]
                 client.call(EXECUTE, *(execution(insert, ALL, each) for each in values))
         for address in addresses:
-            subprocess.run([LAUNCHER, "node", "--host", address, "flush"], check=True, stdout=subprocess.DEVNULL)
+            flush = [LAUNCHER, "node", "--host", address, "flush"]
+            subprocess.run(flush, check=True, stdout=subprocess.DEVNULL)
 
 
 def workloads(client: Client, rows: dict[str, int], poll_count: int) -> dict[str, Callable[[], int]]:
