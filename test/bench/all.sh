@@ -37,6 +37,8 @@ authentication       4  authentication.sh --rounds 6
 indexes             15  indexes.sh --peer PEER
 vectors             25  vectors.sh --peer PEER
 views                2  cluster-views.sh --rows 150000
+feed-writes          4  change-feed-writes.sh
+feed-writes-three    5  change-feed-writes.sh --nodes 3 --writes 500000
 aggregates          15  aggregates.sh --peer PEER
 feed-reads           2  change-feed-reads.py
 feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000

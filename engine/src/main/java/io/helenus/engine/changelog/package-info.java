@@ -18,7 +18,8 @@
 /// batchlog and Paxos proposals. Storage removes it and writes the mutation and its log row as one commit log record. The
 /// row depends only on those bytes, so the replicas' copies are equal and a replay overwrites the row with itself.
 /// Mutations that are built from stored rows (read repair, anti-entropy repair, view updates) have no mark. The log is
-/// repaired, streamed and cleaned up like any table.
+/// repaired, streamed and cleaned up like any table. Its rows expire by TTL, and time-window compaction drops
+/// the expired SSTables unread.
 ///
 /// # Streams
 ///
