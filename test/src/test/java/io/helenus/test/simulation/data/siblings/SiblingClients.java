@@ -10,6 +10,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.test.simulation.data.Answer;
 import io.helenus.test.simulation.data.Clients;
 import io.helenus.test.simulation.data.DataCluster;
+import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Query;
 import io.helenus.test.simulation.data.QuietReader;
 import io.helenus.test.simulation.data.Reply;
@@ -226,15 +227,48 @@ final class SiblingClients extends Clients {
                                     .formatted(write.number));
                 }
             }
-            Write merge = new Write(writes.size(), seen, false);
-            writes.add(merge);
-            reader.read(Query.of(ALL, statement(merge)));
+            int merge = writeQuietly(reader, cluster.anyNode(), ALL, seen);
             List<Integer> left = seen(row, reader.read(Query.of(ALL, select(row)))).versions();
-            if (!left.equals(List.of(merge.number))) {
+            if (!left.equals(List.of(merge))) {
                 throw simulation.failure(
                         "row %d has %s after its siblings were merged".formatted(row, left));
             }
         }
+    }
+
+    /// Makes a context with a gap, which random faults do only in some runs: a replica misses one version, gets a later one,
+    /// and is read at ONE.
+    void checkMissedVersionsSurvive(QuietReader reader) {
+        List<DataNode> replicas = cluster.replicas(0);
+        DataNode first = replicas.getFirst();
+        DataNode stale = replicas.getLast();
+        // So that the counters of both leaders are in the order of their writes.
+        replicas.forEach(node -> node.setClock(500_000));
+        Seen nothing = new Seen(0, List.of(), "null");
+        for (DataNode second : List.of(first, stale)) {
+            writeQuietly(reader, first, ALL, seen(0, reader.read(Query.of(ALL, select(0)))));
+            writeQuietly(reader, first, ALL, seen(0, reader.read(Query.of(ALL, select(0)))));
+            cluster.setLostWrites(1);
+            int missed = writeQuietly(reader, first, ONE, nothing);
+            cluster.setLostWrites(0);
+            writeQuietly(reader, second, ALL, nothing);
+            Seen seen = seen(0, reader.read(stale, Query.of(ONE, select(0))));
+            writeQuietly(reader, stale, ALL, seen);
+            Seen left = seen(0, reader.read(Query.of(ALL, select(0))));
+            if (!seen.versions().contains(missed) && !left.versions().contains(missed)) {
+                throw simulation.failure(
+                        "write %d is lost, though no read has returned it".formatted(missed));
+            }
+        }
+    }
+
+    /// @return the number of the write
+    private int writeQuietly(
+            QuietReader reader, DataNode node, ConsistencyLevel level, Seen covered) {
+        Write write = new Write(writes.size(), covered, false);
+        writes.add(write);
+        reader.read(node, Query.of(level, statement(write)));
+        return write.number;
     }
 
     private boolean mayBeApplied(Write write, Seen last) {

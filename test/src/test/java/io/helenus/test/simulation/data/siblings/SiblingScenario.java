@@ -69,6 +69,7 @@ public final class SiblingScenario implements LongConsumer {
         QuietReader reader = new QuietReader(cluster);
         clients.requireEqualReplicas(reader, "after automatic repair");
         clients.checkEnd(reader);
+        clients.checkMissedVersionsSurvive(reader);
     }
 
     private static void awaitWholeCluster(DataCluster cluster) {

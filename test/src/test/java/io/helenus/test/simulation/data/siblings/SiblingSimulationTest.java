@@ -39,13 +39,13 @@ final class SiblingSimulationTest {
                         "returned.forEach(sibling -> context.addVersion(",
                         "matches.forEach(sibling -> context.addVersion("),
                 ScenarioBug.of(
-                        3,
+                        1,
                         "all nodes use one actor",
                         "siblings/write/Actors.java",
                         "id = random.nextLong();",
                         "id = 7;"),
                 ScenarioBug.of(
-                        12,
+                        1,
                         "the leader overlooks its own live versions",
                         "siblings/write/SiblingLeader.java",
                         "dot.actor() == actor.id ?",
@@ -79,6 +79,9 @@ final class SiblingSimulationTest {
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {
-        run(seeded.assertFound(SiblingScenario.class, "helenus.siblings.search"));
+        long seed = seeded.assertFound(SiblingScenario.class, "helenus.siblings.search");
+        if (seed >= FIRST_SEED + SEEDS) { // else the other test runs it without the bug
+            run(seed);
+        }
     }
 }
