@@ -162,6 +162,7 @@ final class RecoveryTest {
             execute("ALTER TABLE ks.%s WITH transactional_mode = 'off'".formatted(table));
         }
         Eventually.until("the node has noted its use of registers", this::areRegistersInUse);
+        node.storage().flushAll().join();
         node.close();
         start();
 
