@@ -13,7 +13,6 @@ A driver's program prints "TABLE MODE ready" after its first response, then "TAB
 each change. A negative P ends a table."""
 
 import argparse
-import configparser
 import ipaddress
 import json
 import logging
@@ -40,6 +39,7 @@ with warnings.catch_warnings(action="ignore"):
     from cassandra.cluster import Cluster, NoHostAvailable
     from cassandra.connection import ConnectionException
     from cassandra.policies import FallthroughRetryPolicy
+    from cassandra.query import SimpleStatement
 
 warnings.filterwarnings("ignore")
 logging.getLogger("cassandra").setLevel(logging.CRITICAL)
@@ -48,6 +48,7 @@ ROOT = Path(__file__).resolve().parents[2]
 DRIVERS = ("java", "python", "node", "go")
 MODES = ("prepared", "plain")
 WRITERS, PARTITIONS_PER_WRITER, PAUSE = 4, 4, 0.04
+PASSWORD = "admin password"
 WRITE_ERRORS = (
     ConnectionException, NoHostAvailable, OperationTimedOut, OSError, Unavailable, WriteFailure, WriteTimeout
 )
@@ -62,16 +63,15 @@ hosts = [str(options.first_address + i) for i in range(3)]
 processes: dict[str, subprocess.Popen[bytes]] = {}
 
 
-def cluster(*arguments: str) -> None:
-    # "helenus cluster" remembers its directory under HOME.
-    subprocess.run(["helenus", "cluster", *arguments, "--data", work / "cluster"], check=True, timeout=300,
-                   stdout=subprocess.DEVNULL, env=os.environ | {"HOME": str(work)})
+def helenus(*arguments: str, **variables: str) -> None:
+    subprocess.run(["helenus", *arguments], check=True, timeout=180, cwd=work, stdout=subprocess.DEVNULL,
+                   env=os.environ | variables)
 
 
 def start(name: str, *command: str | Path) -> None:
     with open(work / f"{name}.out", "ab") as out, open(work / f"{name}.err", "ab") as err:
         processes[name] = subprocess.Popen(
-            command, stdin=subprocess.DEVNULL, stdout=out, stderr=err, cwd=work, start_new_session=True
+            command, stdin=subprocess.DEVNULL, stdout=out, stderr=err, cwd=work, process_group=0
         )
 
 
@@ -99,14 +99,16 @@ def wait_until(what: str, condition: Callable[[], bool]) -> None:
 
 
 def set_up() -> Any:
-    cluster("start", "--secure", "--nodes", "datacenter1:3", "--first-address", hosts[0])
-    security = work / "cluster/security"
-    settings = configparser.ConfigParser(interpolation=None)
-    settings.read([security / "cqlshrc", security / "credentials"])
-    authority = str(security / settings["ssl"]["certfile"])
+    authority = str(work / "security/ca.pem")
+    os.environ.update(SSL_CERTFILE=authority, HELENUS_SUPERUSER_PASSWORD=PASSWORD)
+    helenus("security", "init", "--dir", "security", "--hosts", ",".join(hosts))
+    for host in hosts:
+        start(host, "helenus", "server", "--config", work / f"security/{host}.yaml", "--data", work / host,
+              "--address", host, "--seeds", hosts[0])
+    wait_until("the nodes", lambda: all("Helenus is ready" in str(output(host)) for host in hosts))
     session = Cluster(
         hosts,
-        auth_provider=PlainTextAuthProvider("cassandra", settings["PlainTextAuthProvider"]["password"]),
+        auth_provider=PlainTextAuthProvider("cassandra", PASSWORD),
         ssl_context=ssl.create_default_context(cafile=authority),
         default_retry_policy=FallthroughRetryPolicy(),  # a retry would be a second change
         protocol_version=4,
@@ -126,12 +128,21 @@ def set_up() -> Any:
     for table in ("two.events", "three.events"):
         session.execute(f"CREATE TABLE {table} (p int, n int, PRIMARY KEY (p, n))"
                         " WITH cdc = {'enabled': true}")
-    os.environ.update(SSL_CERTFILE=authority, HELENUS_USERNAME="reader", HELENUS_PASSWORD="secret")
+    os.environ.update(HELENUS_USERNAME="reader", HELENUS_PASSWORD="secret")
     return session
 
 
+def are_all_up() -> bool:
+    scan = SimpleStatement("SELECT * FROM three.events", consistency_level=ConsistencyLevel.ALL)
+    with suppress(NoHostAvailable, Unavailable):
+        for host in hosts:
+            session.execute(scan, host=session.cluster.metadata.get_host(host))
+        return True
+    return False
+
+
 def start_drivers() -> None:
-    pid = re.findall(r'"pid": (\d+)', (work / "cluster/cluster.json").read_text())[0]
+    pid = processes[hosts[0]].pid
     start("java", Path(f"/proc/{pid}/exe").resolve(), "-Xmx256m", "-XX:TieredStopAtLevel=1",
           "-XX:+UseSerialGC", "-Dslf4j.provider=org.slf4j.helpers.NOP_FallbackServiceProvider",
           "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow",
@@ -177,7 +188,7 @@ def write(table: str, meanwhile: Callable[[], None]) -> tuple[dict[Key, float], 
             stop.set()
     for each in writers:
         each.result()
-    # The feed has no order across partitions, so the end marker follows only when all has been seen.
+    # The order is promised only per partition, so the end marker must not be written earlier.
     wait_until(f"every write to {table}", lambda: all(
         acknowledged.keys() <= dict(received(driver, table, mode)).keys()
         for driver in DRIVERS for mode in MODES))
@@ -263,10 +274,8 @@ def check_recipe() -> None:
     mirror(item + "(2, 'rye', 1)", "UPDATE shop.items SET stock = 4 WHERE id = 1")
     mirror("TRUNCATE shop.items", item + "(3, 'oat', 2)", item + "(4, 'fig', 9)")
     (work / "items.csv").write_text("id,name,stock\n5,loaded,7\n")
-    admin = {name: value for name, value in os.environ.items() if not re.match("HELENUS_(USER|PASS)", name)}
-    subprocess.run(["helenus", "bulk", "import", "--table", "shop.items", "--input", "items.csv", "--host",
-                    hosts[0], "--cqlshrc", "cluster/security/cqlshrc"],
-                   check=True, cwd=work, env=admin, stdout=subprocess.DEVNULL, timeout=180)
+    helenus("bulk", "import", "--table", "shop.items", "--input", "items.csv", "--host", hosts[0], "--ssl",
+            HELENUS_USERNAME="cassandra", HELENUS_PASSWORD=PASSWORD)
     mirror()
     kill("recipe")
     start_recipe("DELETE FROM shop.items WHERE id = 3", "DELETE name FROM shop.items WHERE id = 4")
@@ -276,18 +285,19 @@ def check_recipe() -> None:
 
 os.environ["PATH"] = f"{ROOT}/tools/bin:{os.environ['PATH']}"
 # Short-lived JVMs do not repay the optimizing compiler.
-os.environ["HELENUS_JVM_OPTS"] = os.environ.get("HELENUS_JVM_OPTS", "") + " -XX:TieredStopAtLevel=1"
+os.environ.setdefault("HELENUS_JVM_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1")
 signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))
 with tempfile.TemporaryDirectory() as directory:
     work = Path(directory)
     try:
         session = set_up()
+        wait_until("the nodes to see each other", are_all_up)
         start_drivers()
-        check_recipe()
         start_tool()
+        check_recipe()
         wait_until("the end of the snapshot", is_snapshot_saved)
         all_up = write("two.events", lambda: time.sleep(options.seconds))
-        one_down = write("three.events", lambda: cluster("kill", hosts[2]))
+        one_down = write("three.events", lambda: kill(hosts[2]))
         wait_until("the end of the consumers", lambda: all(processes[name].poll() == 0 for name in DRIVERS))
         check_drivers("two.events", *all_up)
         check_drivers("three.events", *one_down)
@@ -297,4 +307,3 @@ with tempfile.TemporaryDirectory() as directory:
     finally:
         for name in list(processes):
             kill(name)
-        cluster("stop")
