@@ -61,9 +61,16 @@ final class FeedClient {
         return new Page(page, result.getExecutionInfo().getPagingState());
     }
 
-    /// The last microsecond of the current millisecond, by a node's clock.
-    long serverMicros() throws InterruptedException {
-        return (local("toUnixTimestamp(now())").getLong(0) + 1) * 1000 - 1;
+    /// The heartbeat at the current end of the feed.
+    FeedRow end() throws InterruptedException {
+        return changes("now()", null).rows().getLast();
+    }
+
+    /// A change time that covers the writes acknowledged so far. The end of the feed lags a node's clock while a node hangs,
+    /// and leads it if another clock is faster.
+    long nowMicros() throws InterruptedException {
+        long endOfMillisecond = (local("toUnixTimestamp(now())").getLong(0) + 1) * 1000 - 1;
+        return Math.max(endOfMillisecond, end().changeMicros());
     }
 
     String clusterName() throws InterruptedException {

@@ -61,8 +61,7 @@ final class Follower {
             // Taken before the scan, so the feed repeats whatever the scan misses.
             progress =
                     new Progress(
-                            client.changes("now()", null).rows().getLast().position(),
-                            options.snapshot ? Progress.FIRST_PAGE : null);
+                            client.end().position(), options.snapshot ? Progress.FIRST_PAGE : null);
             save();
         } else if (progress != null && progress.snapshotPage() != null) {
             // Fails now, rather than after the scan, if the position has expired.
@@ -89,7 +88,7 @@ final class Follower {
     private long untilMicros() throws InterruptedException {
         return switch (options.until) {
             case null -> Long.MAX_VALUE;
-            case FollowOptions.NOW -> client.serverMicros();
+            case FollowOptions.NOW -> client.nowMicros();
             case String millis -> TimeUnit.MILLISECONDS.toMicros(Long.parseLong(millis));
         };
     }
