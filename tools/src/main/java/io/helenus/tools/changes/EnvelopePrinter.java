@@ -92,7 +92,7 @@ final class EnvelopePrinter {
         List<String> columns = row.layout().columns();
         Set<String> deleted = row.columnNames("deleted_columns");
         Set<String> replaced = row.columnNames("replaced_columns");
-        IntUnaryOperator removed = ofColumns(row, "deleted_elements");
+        IntUnaryOperator removed = row.layout().columnFunction("deleted_elements");
         // The value of a non-frozen column is only the added elements, unless it was replaced.
         IntPredicate isAssigned =
                 i ->
@@ -108,7 +108,7 @@ final class EnvelopePrinter {
         }
         optionalObject("added", row, i -> isAssigned.test(i) ? -1 : i);
         optionalObject("removed", row, removed);
-        optionalObject("element_ids", row, ofColumns(row, "element_ids"));
+        optionalObject("element_ids", row, row.layout().columnFunction("element_ids"));
     }
 
     private void deletion(FeedRow row, @Nullable FeedRow preimage) {
@@ -124,7 +124,7 @@ final class EnvelopePrinter {
     private void bound(String end, FeedRow row) {
         String inclusive = end + "_inclusive";
         if (row.has(row.layout().function(inclusive))) {
-            optionalObject(end, row, ofColumns(row, end + "_bound"));
+            optionalObject(end, row, row.layout().columnFunction(end + "_bound"));
             function(inclusive, row, inclusive);
         }
     }
@@ -230,11 +230,6 @@ final class EnvelopePrinter {
         if (isOpen) {
             line.close();
         }
-    }
-
-    private static IntUnaryOperator ofColumns(FeedRow row, String function) {
-        ResultLayout layout = row.layout();
-        return i -> layout.function(function, layout.columns().get(i));
     }
 
     private void function(String name, FeedRow row, String function) {
