@@ -24,13 +24,13 @@ final class TransactionSimulationTest {
     static List<ScenarioBug> bugs() {
         return List.of(
                 ScenarioBug.of(
-                        1,
+                        4,
                         "a read ignores locks",
                         "transaction/OptimisticRead.java",
                         " || state.isLocked()",
                         ""),
                 ScenarioBug.of(
-                        1,
+                        9,
                         "the commit ignores the fence",
                         "transaction/Attempt.java",
                         "state.fence() >= id.number()",
@@ -48,19 +48,19 @@ final class TransactionSimulationTest {
                         "state.hasCommitted(id)",
                         "false"),
                 ScenarioBug.of(
-                        1,
+                        10,
                         "a request token is not recognised",
                         "transaction/Attempt.java",
                         "receipt == null",
                         "receipt == null || receipt != null"),
                 ScenarioBug.of(
-                        1,
+                        6,
                         "recovery unlocks a committed transaction",
                         "transaction/Completion.java",
                         "finish(lock.home(), record);",
                         "record = null;"),
                 ScenarioBug.of(
-                        1,
+                        9,
                         "recovery removes the record without applying it",
                         "transaction/Completion.java",
                         "apply(record, true);",
