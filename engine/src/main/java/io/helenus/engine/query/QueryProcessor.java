@@ -494,22 +494,26 @@ public final class QueryProcessor implements RequestHandler {
             case Statement.RoleManagement(var statement, var keyspace) ->
                     roles.execute(
                             statement, keyspace, bound.text(), request, body, ioAllowed, later);
-            case Statement.UseKeyspace(String keyspace) -> {
-                if (bound.schema().keyspace(keyspace) == null) {
-                    throw CqlException.invalid("Keyspace '%s' does not exist".formatted(keyspace));
-                }
-                body.writeInt(ResultKind.SET_KEYSPACE);
-                ResultMetadata.writeString(body, keyspace);
-                yield Outcome.DONE;
-            }
-            case Statement.Description(Describe describe) -> {
-                DescribeAnswer answer =
-                        DescribeAnswer.of(
-                                describe, bound.schema(), request.effectiveKeyspace(), cluster);
-                DescribedPage.write(answer, bound.schema(), request, body);
-                yield Outcome.DONE;
-            }
+            case Statement.UseKeyspace(String keyspace) -> use(keyspace, bound.schema(), body);
+            case Statement.Description(Describe describe) ->
+                    describe(describe, bound.schema(), request, body);
         };
+    }
+
+    private static Outcome use(String keyspace, Schema schema, ByteWriter body) {
+        if (schema.keyspace(keyspace) == null) {
+            throw CqlException.invalid("Keyspace '%s' does not exist".formatted(keyspace));
+        }
+        body.writeInt(ResultKind.SET_KEYSPACE);
+        ResultMetadata.writeString(body, keyspace);
+        return Outcome.DONE;
+    }
+
+    private Outcome describe(Describe describe, Schema schema, Request request, ByteWriter body) {
+        DescribeAnswer answer =
+                DescribeAnswer.of(describe, schema, request.effectiveKeyspace(), cluster);
+        DescribedPage.write(answer, schema, request, body);
+        return Outcome.DONE;
     }
 
     private Outcome transact(
