@@ -1,7 +1,6 @@
 package io.helenus.test.simulation.data.feed;
 
-import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
-
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.test.simulation.data.Answer;
 import io.helenus.test.simulation.data.Clients;
@@ -22,14 +21,16 @@ final class FeedConsumer extends Clients {
     private static final int POSITION = 5;
 
     private final String table;
+    private final ConsistencyLevel level;
     private final String restriction;
     private final List<Change> changes = new ArrayList<>();
     private byte @Nullable [] position;
     private boolean isPolling;
 
     /// @param restriction a `WHERE` clause, or empty
-    FeedConsumer(DataCluster cluster, String table, String restriction) {
+    FeedConsumer(DataCluster cluster, String table, String restriction, ConsistencyLevel level) {
         super(cluster);
+        this.level = level;
         this.table = table;
         this.restriction = restriction;
     }
@@ -64,7 +65,7 @@ final class FeedConsumer extends Clients {
 
     private Query query() {
         return Query.of(
-                QUORUM,
+                level,
                 "SELECT operation(), p, c, v, write_timestamp(), position() FROM CHANGES OF %s %s SINCE %s WITH HEARTBEAT"
                         .formatted(
                                 table,

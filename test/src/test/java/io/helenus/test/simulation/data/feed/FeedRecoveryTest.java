@@ -259,6 +259,18 @@ public final class FeedRecoveryTest {
     }
 
     @Test
+    void aSilentNodeDelaysChangesByTheWriteTimeoutAndAGracePeriod() {
+        Operator.Script script = new Operator.Script(SEED, 3, TABLE);
+        script.node(2).pause(10 * SECOND);
+        Answer _ = script.client.read(script.node(0), Query.of(QUORUM, INSERT, 1, 7));
+        long begun = script.cluster.simulation.nowNanos();
+
+        assertThat(values(script, script.node(1))).as("before the first horizon").isEmpty();
+        assertThat(values(script, script.node(1))).containsExactly(7L);
+        assertThat(script.cluster.simulation.nowNanos() - begun).isLessThan(1_500 * MILLI);
+    }
+
+    @Test
     void aClusterWithoutAFeedSendsNothingForIt() {
         Operator.Script script = new Operator.Script(SEED, 3);
         List<Verb> sent = new ArrayList<>();

@@ -1,8 +1,12 @@
 package io.helenus.test.simulation.data.feed;
 
+import static io.helenus.engine.coordinator.ConsistencyLevel.EACH_QUORUM;
+import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_QUORUM;
+import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.Clients;
@@ -59,10 +63,11 @@ public final class FeedScenario implements LongConsumer {
             List<String> tables = List.of(PlainWriters.TABLE, PlainWriters.COPY, kind.definition);
             cluster = new DataCluster(simulation, mode, tables, true);
             reader = new QuietReader(cluster);
-            plain = new PlainWriters(cluster);
+            boolean readsLocally = cluster.hasTwoDatacenters() && simulation.seed % 4 >= 2;
+            plain = new PlainWriters(cluster, readsLocally ? EACH_QUORUM : QUORUM);
             sequences = new SequenceWriters(cluster, kind);
-            plainConsumers = plainConsumers();
-            sequenceConsumer = new FeedConsumer(cluster, sequences.table(), "");
+            plainConsumers = plainConsumers(readsLocally ? LOCAL_QUORUM : QUORUM);
+            sequenceConsumer = new FeedConsumer(cluster, sequences.table(), "", QUORUM);
             clients.addAll(List.of(plain, sequences, sequenceConsumer));
             clients.addAll(plainConsumers);
             faults = soundFaults();
@@ -71,14 +76,16 @@ public final class FeedScenario implements LongConsumer {
         }
 
         /// One for the whole ring, or two that divide it at a random token.
-        private List<FeedConsumer> plainConsumers() {
+        private List<FeedConsumer> plainConsumers(ConsistencyLevel level) {
             if (simulation.random.nextBoolean()) {
-                return List.of(new FeedConsumer(cluster, PlainWriters.NAME, ""));
+                return List.of(new FeedConsumer(cluster, PlainWriters.NAME, "", level));
             }
             long token = simulation.random.nextLong();
             return List.of(
-                    new FeedConsumer(cluster, PlainWriters.NAME, "WHERE token(p) <= " + token),
-                    new FeedConsumer(cluster, PlainWriters.NAME, "WHERE token(p) > " + token));
+                    new FeedConsumer(
+                            cluster, PlainWriters.NAME, "WHERE token(p) <= " + token, level),
+                    new FeedConsumer(
+                            cluster, PlainWriters.NAME, "WHERE token(p) > " + token, level));
         }
 
         /// Without corrupt files, which may lose acknowledged writes.

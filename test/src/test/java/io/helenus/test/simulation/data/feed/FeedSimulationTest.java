@@ -45,13 +45,13 @@ final class FeedSimulationTest {
                         "Math.min(allowed, each.entry.floor())",
                         "Math.min(allowed, until)"),
                 ScenarioBug.of(
-                        1,
+                        6,
                         "an overdue hold is dropped without finishing its LWT",
                         "paxos/LwtHolds.java",
                         "table != null && !table.replicas().areHereOnly()",
                         "table != null && table.replicas().areHereOnly()"),
                 ScenarioBug.of(
-                        1,
+                        5,
                         "an overdue hold is dropped without finishing its transaction",
                         "transaction/AttemptChanges.java",
                         "instanceof Lock held)",

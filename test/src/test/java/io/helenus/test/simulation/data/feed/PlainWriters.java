@@ -4,6 +4,7 @@ import static io.helenus.engine.coordinator.ConsistencyLevel.ALL;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.Simulation.MILLI;
 
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.test.simulation.data.Answer;
 import io.helenus.test.simulation.data.Clients;
@@ -16,7 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Writes rows at `QUORUM`, and repeats each statement until it is acknowledged. Every attempt has its own timestamp, which
+/// Writes rows, and repeats each statement until it is acknowledged. Every attempt has its own timestamp, which
 /// identifies it in the feed.
 final class PlainWriters extends Clients {
     static final String NAME = "followed";
@@ -38,10 +39,12 @@ final class PlainWriters extends Clients {
 
     private final Map<Long, Long> begunNanos = new HashMap<>(); // by timestamp; never iterated
     private final List<Acknowledged> acknowledged = new ArrayList<>();
+    private final ConsistencyLevel level;
     private long timestamp = 1_000_000;
 
-    PlainWriters(DataCluster cluster) {
+    PlainWriters(DataCluster cluster, ConsistencyLevel level) {
         super(cluster);
+        this.level = level;
     }
 
     @Override
@@ -54,15 +57,15 @@ final class PlainWriters extends Clients {
         int v = simulation.random.nextInt(1_000);
         int other = (p + 1 + simulation.random.nextInt(PARTITIONS - 1)) % PARTITIONS;
         switch (simulation.random.nextInt(10)) {
-            case 0 -> attempt(Query.of(QUORUM, DELETE_PARTITION.formatted(NAME), p), List.of(p));
-            case 1 -> attempt(Query.of(QUORUM, DELETE.formatted(NAME), p, c), List.of(p));
-            case 2 -> attempt(Query.of(QUORUM, batch(""), p, c, v, other, c, v), List.of(p, other));
+            case 0 -> attempt(Query.of(level, DELETE_PARTITION.formatted(NAME), p), List.of(p));
+            case 1 -> attempt(Query.of(level, DELETE.formatted(NAME), p, c), List.of(p));
+            case 2 -> attempt(Query.of(level, batch(""), p, c, v, other, c, v), List.of(p, other));
             case 3 ->
                     attempt(
-                            Query.of(QUORUM, batch("UNLOGGED"), p, c, v, other, c, v),
+                            Query.of(level, batch("UNLOGGED"), p, c, v, other, c, v),
                             List.of(p, other));
-            case 4, 5, 6 -> attempt(Query.of(QUORUM, UPDATE.formatted(NAME), v, p, c), List.of(p));
-            default -> attempt(Query.of(QUORUM, INSERT.formatted(NAME), p, c, v), List.of(p));
+            case 4, 5, 6 -> attempt(Query.of(level, UPDATE.formatted(NAME), v, p, c), List.of(p));
+            default -> attempt(Query.of(level, INSERT.formatted(NAME), p, c, v), List.of(p));
         }
     }
 
