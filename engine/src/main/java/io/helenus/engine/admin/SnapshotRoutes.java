@@ -22,9 +22,12 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -41,6 +44,9 @@ final class SnapshotRoutes {
     private final TableSelection tables;
     private final LongSupplier wallMillis;
     private final Object taking = new Object(); // held while files are looked for and taken in
+
+    /// The tables with an import that their change feeds lack. Guarded by `taking`.
+    private final Set<UUID> unrecorded = new HashSet<>();
 
     /// @param wallMillis milliseconds since 1970, for the names of snapshots
     SnapshotRoutes(
@@ -294,9 +300,8 @@ final class SnapshotRoutes {
         synchronized (taking) {
             Map<Path, String> refused = new TreeMap<>();
             List<SSTable> added = importer.moveFit(importer.foundInPlace(), refused);
-            if (!added.isEmpty()) {
-                node.recordLoad(table.schema().id());
-            }
+            noteImported(table, added);
+            recordLoad(table);
             Json.Members failures = Json.object();
             refused.forEach((path, why) -> failures.put(path.toString(), why));
             return Json.object().putTexts("imported", names(added)).put("failed", failures);
@@ -319,14 +324,16 @@ final class SnapshotRoutes {
                             .verifying(!request.flag("no_verify"));
             try {
                 synchronized (taking) {
-                    imported.addAll(names(take(importer, found(importer, directory), !copy)));
+                    List<SSTable> added = take(importer, found(importer, directory), !copy);
+                    noteImported(table, added);
+                    imported.addAll(names(added));
                 }
             } catch (AdminException e) {
                 failed.put(directory, new Json.Text(String.valueOf(e.getMessage())));
             }
         }
-        if (!imported.isEmpty()) {
-            node.recordLoad(table.schema().id());
+        synchronized (taking) {
+            recordLoad(table);
         }
         if (imported.isEmpty() && failed.size() == 1) {
             throw AdminException.invalid(((Json.Text) failed.values().iterator().next()).value());
@@ -334,6 +341,21 @@ final class SnapshotRoutes {
         Json.Members failures = Json.object();
         failed.forEach(failures::put);
         return Json.object().putTexts("imported", imported).put("failed", failures);
+    }
+
+    private void noteImported(TableSelection.Stored table, List<SSTable> added) {
+        if (!added.isEmpty()) {
+            unrecorded.add(table.schema().id());
+        }
+    }
+
+    /// Also records an earlier import whose event failed, because repeating that import finds no new files.
+    private void recordLoad(TableSelection.Stored table) throws IOException {
+        UUID id = table.schema().id();
+        if (unrecorded.contains(id)) {
+            node.recordLoad(id);
+            unrecorded.remove(id);
+        }
     }
 
     private List<Path> found(TableImport importer, String directory) throws IOException {

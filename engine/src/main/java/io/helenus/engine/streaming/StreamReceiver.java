@@ -174,6 +174,8 @@ final class StreamReceiver implements AutoCloseable {
             throw new StreamException("file %s has %d bytes".formatted(fileName, bytes));
         }
         if (isThere(into, bytes, checksum)) {
+            // An earlier attempt may have stored the file and then failed to record the load.
+            tables.recordLoad(into.schema().id());
             goOn(StreamFormat.IN_TABLE);
             return true;
         }

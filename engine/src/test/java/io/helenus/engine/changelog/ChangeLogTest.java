@@ -9,9 +9,11 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.transport.Eventually;
+import io.helenus.engine.types.NativeType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -181,6 +183,32 @@ final class ChangeLogTest {
                 .hasSize(ChangeStreams.BUCKETS)
                 .doesNotHaveDuplicates();
         assertThat(log(node(), "ks.events").directory().resolve("snapshots")).doesNotExist();
+    }
+
+    @Test
+    void repeatingAnImportRecordsTheEventThatFailed() throws IOException {
+        run("CREATE TABLE ks.source" + COLUMNS, "INSERT INTO ks.source (k, c) VALUES (1, 1)");
+        run("CREATE TABLE ks.retried" + COLUMNS + FEED);
+        TableStore source = LoggedChange.store(node(), "ks.source");
+        source.flush().join();
+        String table = "{\"keyspace\": \"ks\", \"table\": \"retried\"";
+        String files = ", \"directories\": [\"%s\"]}".formatted(source.snapshot("rows", null));
+        TableStore store = LoggedChange.store(node(), "ks.retried");
+        TableStore.ChangeLog log = store.changeLog();
+        TableSchema schema =
+                TableSchema.builder("ks", "retried", store.name().id())
+                        .partitionKey("k", NativeType.INT)
+                        .build();
+
+        store.logChangesTo(new ChangeLogWriter(schema, null)); // as if it could not be opened
+        assertThatThrownBy(() -> request(node(), "/v1/import", table + files))
+                .hasMessageContaining("may lack the event");
+        store.logChangesTo(log);
+        request(node(), "/v1/refresh", table + "}");
+        request(node(), "/v1/refresh", table + "}");
+
+        assertThat(store.sstables()).hasSize(1);
+        assertThat(changes("ks.retried")).hasSize(ChangeStreams.BUCKETS).containsOnly("LOAD");
     }
 
     @Test

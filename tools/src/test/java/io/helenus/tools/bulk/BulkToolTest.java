@@ -30,6 +30,7 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -187,6 +188,27 @@ class BulkToolTest {
                 .isZero();
         assertThat(out).contains("0 SSTables (1 were there already)");
         assertThat(rows("SELECT count(*) FROM ks.cities")).containsExactly("[count=3]");
+    }
+
+    /// A retry cannot know whether the earlier attempt recorded its event.
+    @Test
+    @Timeout(120)
+    void aFileThatIsAlreadyLoadedIsRecordedInTheChangeFeed() throws IOException {
+        assertThat(write(file("schema.cql", CITIES), file("rows.csv", "country,name\nCH,Bern\n")))
+                .isZero();
+        EmbeddedSession session = start(Map.of(), KEYSPACE, CITIES);
+        String[] load = {"load", "--table", "ks.cities", "--source", path("out"), "--host", host()};
+        assertThat(run(load)).as(err).isZero();
+        var _ = session.execute("ALTER TABLE ks.cities WITH cdc = {'enabled': true}");
+
+        assertThat(run(load)).as(err).isZero();
+
+        assertThat(out).contains("1 were there already");
+        String events = "SELECT operation() FROM CHANGES OF ks.cities";
+        while (rows(events).isEmpty()) { // on a busy machine, the horizon can lag behind
+            assertThat(Thread.interrupted()).as("timed out").isFalse();
+        }
+        assertThat(rows(events)).containsExactly("[operation='load']");
     }
 
     private int write(String schema, String input, String... more) {
