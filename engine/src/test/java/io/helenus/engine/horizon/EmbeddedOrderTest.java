@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
+import io.helenus.engine.transport.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -50,8 +51,10 @@ final class EmbeddedOrderTest {
 
     private void assertWriteIsNext(EmbeddedSession session, int value, String condition) {
         session.execute("UPDATE k.t SET v = ? WHERE p = 1" + condition, value);
-        EmbeddedResult changes =
-                session.execute("SELECT v, position() FROM CHANGES OF k.t SINCE ?", position);
+        String query = "SELECT v, position() FROM CHANGES OF k.t SINCE ?";
+        // A query does not wait for a slow fsync. The clock stands still meanwhile.
+        Eventually.until("a change", () -> !session.execute(query, position).rows().isEmpty());
+        EmbeddedResult changes = session.execute(query, position);
         assertThat(changes.rows()).map(row -> row.get(0)).containsExactly(value);
         position = changes.one().get(1);
     }

@@ -8,6 +8,7 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.storage.ArrivalMarks;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.transport.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -124,7 +125,9 @@ final class RestoreTableTest {
         run("INSERT INTO ks.copy (k) VALUES (2)");
 
         assertThat(rows("SELECT k FROM ks.copy")).hasSize(2);
-        assertThat(rows("SELECT k, operation() FROM CHANGES OF ks.copy"))
+        String changes = "SELECT k, operation() FROM CHANGES OF ks.copy";
+        Eventually.until("the horizon has passed the insert", () -> rows(changes).size() >= 2);
+        assertThat(rows(changes))
                 .containsExactly("{k: null, operation: load}", "{k: 2, operation: insert}");
     }
 
