@@ -1,7 +1,6 @@
 package io.helenus.engine.query;
 
 import io.helenus.engine.coordinator.read.PositionRange;
-import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.error.CqlException;
@@ -22,9 +21,6 @@ import java.util.function.Supplier;
 
 /// Executes an ordinary write, an LWT or a batch on transactional tables as one transaction. One thread, which blocks.
 final class TransactionalBatch implements Transaction {
-    /// How many rows of a deleted range are searched for timestamps in the future.
-    private static final int RANGE_ROWS_MAX = 1_000;
-
     /// The rows that the statements write in one partition.
     private record Written(ReplicatedTable table, List<PositionRange> rows) {}
 
@@ -66,7 +62,8 @@ final class TransactionalBatch implements Transaction {
                         .addAll(rows);
             }
         }
-        written.forEach((key, each) -> participants.add(participant(key.partition(), each)));
+        written.forEach((key, each) ->
+                participants.add(Participant.writing(each.table(), key.partition(), each.rows())));
     }
 
     private static void check(Part part) {
@@ -83,16 +80,6 @@ final class TransactionalBatch implements Transaction {
                     "USING TIMESTAMP is not allowed on %s, whose transactional_mode is 'full': the server chooses the timestamps"
                             .formatted(plan.table()));
         }
-    }
-
-    /// Even a blind write reads its rows, so that its timestamp can be later than theirs.
-    private static Participant participant(byte[] partition, Written written) {
-        List<PositionRange> rows = PositionRange.union(written.rows());
-        ReadCommand command = new ReadCommand();
-        command.partition(written.table(), null, rows, false).writeBytes(partition);
-        command.expectRows(Math.max(RANGE_ROWS_MAX, rows.size()));
-        boolean isEmpty = rows.isEmpty() && !written.table().hasStatic();
-        return new Participant(written.table(), partition, isEmpty ? null : command);
     }
 
     void execute(ByteWriter body) {

@@ -5,6 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
+import io.helenus.engine.storage.Cql;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -14,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -122,6 +131,58 @@ final class TransactionalTableTest {
         session.execute("UPDATE ks.old SET v = 3 WHERE k = 3 AND c = 1");
 
         assertThat(column("SELECT v FROM ks.old WHERE k IN (1, 2, 3)")).containsExactly(2, 3);
+    }
+
+    @Test
+    void aPartitionDeletionInATransactionSupersedesRowsFromTheFuture() {
+        create("ahead (k text, c int, PRIMARY KEY (k, c))");
+        storeFromTheFuture("ahead", 1);
+        storeFromTheFuture("ahead", 2);
+
+        List<@Nullable Object> read =
+                column(
+                        """
+                        BEGIN TRANSACTION
+                          LET a = (SELECT c FROM ks.ahead WHERE k = 'k' AND c = 1);
+                          SELECT a.c;
+                          DELETE FROM ks.ahead WHERE k = 'k';
+                          INSERT INTO ks.ahead (k, c) VALUES ('k', 3);
+                        COMMIT TRANSACTION
+                        """);
+
+        assertThat(read).containsExactly(1);
+        assertThat(column("SELECT c FROM ks.ahead")).containsExactly(3);
+    }
+
+    /// Stores a row of the partition `'k'` as a bulk load would. Each row has a later timestamp than the one before it.
+    private static void storeFromTheFuture(String table, int clustering) {
+        byte[] key = {'k'};
+        ByteWriter row = new ByteWriter();
+        new RowWriter().beginLiveRow(row, 9_000_000_000_000_000L + 100L * clustering).end();
+        MutationWriter mutation =
+                new MutationWriter().begin(1, Murmur3Token.of(key, 0, 1), key, 0, 1);
+        Cql.entry(mutation, Cql.row(clustering), row);
+        TableStore store =
+                node.storage().tables().stream()
+                        .filter(each -> each.name().table().equals(table))
+                        .findFirst()
+                        .orElseThrow();
+        CompletableFuture<Boolean> applied = new CompletableFuture<>();
+        WriteCallback later =
+                new WriteCallback() {
+                    @Override
+                    public void applied() {
+                        applied.complete(true);
+                    }
+
+                    @Override
+                    public void failed(Throwable failure) {
+                        applied.completeExceptionally(failure);
+                    }
+                };
+        if (node.storage().write(store, mutation.finish(), later) == WriteOutcome.LATER) {
+            var _ = applied.join();
+        }
     }
 
     @Test

@@ -220,6 +220,11 @@ public final class ModificationPlan {
         return deletesSlice() ? clustering.deletedRanges(workspace.evaluation) : rows(workspace);
     }
 
+    /// Whether it deletes whole partitions, and so rows that it does not name.
+    public boolean deletesUnnamedRows() {
+        return extent == Extent.PARTITION && !clustering.isRows();
+    }
+
     /// Whether it deletes a slice of rows, as opposed to whole partitions or rows that it names.
     public boolean deletesSlice() {
         return extent == Extent.RANGES && !clustering.isRows();

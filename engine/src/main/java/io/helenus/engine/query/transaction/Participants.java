@@ -41,6 +41,10 @@ final class Participants {
         /// How many statements write to it.
         int writes;
 
+        /// Whether a statement deletes all its rows. The deletion has to be later than each of them, so the prepare then
+        /// reads the partition instead of the named rows.
+        boolean isDeleted;
+
         private final boolean hasStatics;
         private final List<PositionRange> rows = new ArrayList<>(1); // sorted; each is one row
         private @Nullable ReadCommand read;
@@ -108,6 +112,12 @@ final class Participants {
     List<Participant> finish() {
         List<Participant> participants = new ArrayList<>(partitions.size());
         for (Partition partition : partitions.values()) {
+            if (partition.isDeleted) {
+                participants.add(
+                        Participant.writing(
+                                partition.table, partition.prefix, List.of(PositionRange.rows())));
+                continue;
+            }
             if (partition.hasStatics || !partition.rows.isEmpty()) {
                 ReadCommand read = new ReadCommand();
                 read.partition(partition.table, null, partition.rows, false)

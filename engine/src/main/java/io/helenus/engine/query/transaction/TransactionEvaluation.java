@@ -108,6 +108,7 @@ final class TransactionEvaluation implements Transaction {
                         write.plan().partitionPrefixes(workspace),
                         write.plan().rows(workspace))) {
             steps.add(new Step(write, partition, partition.writes++));
+            partition.isDeleted |= write.plan().deletesUnnamedRows();
         }
     }
 
