@@ -49,6 +49,10 @@ final class NodeUpkeep {
     }
 
     void finishBatches(Coordinator coordinator) {
+        // Recovery waits for the acceptor, whose queued requests would starve in the same pool.
+        if (coordinator.transactions().wereEverUsed()) {
+            threads.requests().useVirtualThreads();
+        }
         repeat(TICK_MILLIS, "logged batches", coordinator::finishBatches);
     }
 

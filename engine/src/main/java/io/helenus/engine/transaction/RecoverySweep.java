@@ -77,6 +77,10 @@ final class RecoverySweep {
         }
     }
 
+    boolean hasUsedRegisters() {
+        return isUseNoted;
+    }
+
     void start() {
         TableStore paxos = services.storage().table(PaxosStateRow.table());
         if (paxos == null) {

@@ -221,6 +221,11 @@ public final class Transactions {
         sweep.start();
     }
 
+    /// Whether this node has ever had a transactional table, so that [#recover] may find work even if it has none now.
+    public boolean wereEverUsed() {
+        return sweep.hasUsedRegisters();
+    }
+
     /// How many partitions this node has not yet seen to be free after a transaction.
     public int watchedPartitions() {
         return services.paxos().server().watchList().size();

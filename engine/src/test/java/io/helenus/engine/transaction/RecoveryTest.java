@@ -140,7 +140,13 @@ final class RecoveryTest {
                         id,
                         leaseMillis);
         try {
-            return ((Attempt.Committed) attempt.run()).record();
+            if (attempt.run() instanceof Attempt.Committed committed) {
+                return committed.record();
+            }
+            // It has outlasted its lease, and the sweep has fenced it. A coordinator starts again,
+            // too.
+            new Completion(services, session).unlock(attempt.locked(), id);
+            return abandon(transaction, leaseMillis);
         } catch (CancellationException _) {
             assertThat(attempt.locked()).isNotEmpty();
             return null;
@@ -157,8 +163,10 @@ final class RecoveryTest {
 
     @Test
     void scansBecomeWholeAfterARestartEvenIfTheModeIsOff() throws IOException {
-        abandon(new Inserts(true, "a", "b", "home"), 3_000);
-        for (String table : List.of("a", "b", "home")) {
+        // More than a single node without transactional tables has threads for queued writes.
+        String[] tables = {"a", "b", "c", "d", "e", "f", "g", "home"};
+        abandon(new Inserts(true, tables), 3_000);
+        for (String table : tables) {
             execute("ALTER TABLE ks.%s WITH transactional_mode = 'off'".formatted(table));
         }
         Eventually.until("the node has noted its use of registers", this::areRegistersInUse);
@@ -166,7 +174,9 @@ final class RecoveryTest {
         node.close();
         start();
 
-        Eventually.until("all rows are there", () -> rows("a") + rows("b") + rows("home") == 3);
+        Eventually.until(
+                "all rows are there",
+                () -> Arrays.stream(tables).allMatch(table -> rows(table) == 1));
         Eventually.until("nothing is held", () -> node.transactions().watchedPartitions() == 0);
     }
 
