@@ -112,7 +112,9 @@ class Bank:
         self.tasks: list[Callable[[], None]] = [self.transfer_once] * clients + [self.audit_once]
         self.completed = [0 for _ in self.tasks]
         for account in ACCOUNTS:
-            self.execute(f"INSERT INTO {table} (id, balance) VALUES (%s, %s)", [account, OPENING_BALANCE])
+            # An attempt that has timed out may still be applied, and must not undo a transfer then.
+            self.execute(f"INSERT INTO {table} (id, balance) VALUES (%s, %s) IF NOT EXISTS",
+                         [account, OPENING_BALANCE])
 
     def count(self, event: str) -> None:
         with self.lock:
