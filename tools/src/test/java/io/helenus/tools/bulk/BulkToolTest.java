@@ -131,12 +131,12 @@ class BulkToolTest {
                         "INSERT INTO ks.cities (k, v) VALUES (1, 1)",
                         "INSERT INTO ks.cities (k, v) VALUES (1, 2)",
                         "INSERT INTO ks.plain (k, v) VALUES (2, 3)");
-        assertThat(load("cities", "renumbered")).as(err).isZero();
+        assertThat(loadSnapshot("cities", "renumbered")).as(err).isZero();
         for (String[] tables :
                 new String[][] {
                     {"cities", "plain"}, {"plain", "cities"}, {"plain", "renumbered"}
                 }) {
-            assertThat(load(tables[0], tables[1])).isNotZero();
+            assertThat(loadSnapshot(tables[0], tables[1])).isNotZero();
             assertThat(out + err).contains("another conflict_resolution");
         }
         assertThat(session.execute("SELECT v FROM ks.renumbered").rows())
@@ -144,7 +144,7 @@ class BulkToolTest {
                 .containsExactly("[v=1]", "[v=2]");
     }
 
-    private int load(String from, String into) throws IOException {
+    private int loadSnapshot(String from, String into) throws IOException {
         TableStore table =
                 Objects.requireNonNull(node).storage().tables().stream()
                         .filter(each -> each.name().table().equals(from))
