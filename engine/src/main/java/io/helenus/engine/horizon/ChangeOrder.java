@@ -5,7 +5,6 @@ import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.error.CqlException;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.placement.KeyspaceReplicas;
 import io.helenus.engine.placement.ReplicaNode;
