@@ -65,7 +65,7 @@ final class Preparation {
         }
         if (binding.change() != 0) {
             statement.preparedAt(binding.change());
-            if (binding.markersChange() != 0
+            if (statement.hasAlteredMarkers()
                     && !request.client.preparedAnew().knows(statement.place(), binding.change())) {
                 request.client.staleValueGuard().open(wallMicros.getAsLong() / 1000);
             }

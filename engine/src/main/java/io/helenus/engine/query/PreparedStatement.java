@@ -58,6 +58,7 @@ final class PreparedStatement implements RequestHandler.Prepared {
     private int place; // set before others see the statement
     private volatile int preparedAt;
     private volatile boolean used;
+    private volatile boolean hasAlteredMarkers;
 
     /// @param knownMetadata what clients may have been told before, as from [Binding#knownMetadata]; null
     ///     if none has prepared it
@@ -219,8 +220,11 @@ final class PreparedStatement implements RequestHandler.Prepared {
         if (!tableIds.equals(tableIds(fresh.statement()))) {
             throw new CqlException.Unprepared(idBytes);
         }
-        return binding(
-                fresh, ToldMetadata.of(fresh), last.told(), last.change(), last.markersChange());
+        ToldMetadata now = ToldMetadata.of(fresh);
+        if (!last.told().hasMarkersOf(now)) {
+            hasAlteredMarkers = true;
+        }
+        return binding(fresh, now, last.told(), last.change(), last.markersChange());
     }
 
     /// Whether the keyspace in use when it was prepared makes no difference.
@@ -243,11 +247,16 @@ final class PreparedStatement implements RequestHandler.Prepared {
         return binding.bound().markers().size();
     }
 
+    /// Whether a schema change has altered the markers' types since this node parsed the statement.
+    boolean hasAlteredMarkers() {
+        return hasAlteredMarkers;
+    }
+
     /// Whether the markers have changed, and a value lacks a field of its user type.
     boolean lacksNewFields(BoundValues values) {
         Binding current = binding;
         List<ColumnSpec> markers = current.bound().markers();
-        for (int i = 0; current.markersChange() != 0 && i < values.count(); i++) {
+        for (int i = 0; hasAlteredMarkers && i < values.count(); i++) {
             String name = values.name(i);
             int marker = name == null ? i : current.bound().markerIndex(name);
             if (marker >= 0
