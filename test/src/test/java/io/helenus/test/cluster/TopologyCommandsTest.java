@@ -125,9 +125,11 @@ final class TopologyCommandsTest {
                 "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}");
         one.execute("CREATE TABLE ks.t (k int PRIMARY KEY)");
         for (int k = 0; k < ROWS; k++) {
+            // A full collection of the test's JVM can exceed these nodes' write timeout.
             var _ =
                     one.execute(
-                            "INSERT INTO ks.t (k) VALUES (%d)".formatted(k), ConsistencyLevel.ALL);
+                            "INSERT INTO ks.t (k) VALUES (%d) USING TIMEOUT 30s".formatted(k),
+                            ConsistencyLevel.ALL);
         }
         return one;
     }
