@@ -1,14 +1,10 @@
 package io.helenus.test.simulation.data.feed;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import io.helenus.test.simulation.data.BugInjector;
 import io.helenus.test.simulation.data.harness.ScenarioBug;
 import io.helenus.test.simulation.data.harness.SilentNodes;
 import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -20,9 +16,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 final class FeedSimulationTest {
     private static final long FIRST_SEED = Long.getLong("helenus.feed.first-seed", 1);
     private static final long SEEDS = Long.getLong("helenus.feed.seeds", Effort.tries(4, 5_000));
-
-    /// Any change in what nodes do can move a bug to another seed, so the search goes on from the recorded one.
-    private static final long SEARCH_SEEDS = 300;
 
     static List<ScenarioBug> bugs() {
         return List.of(
@@ -85,11 +78,6 @@ final class FeedSimulationTest {
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {
-        Map.Entry<Long, String> found =
-                BugInjector.firstFailure(
-                        seeded.bug(), FeedScenario.class, seeded.seed(), SEARCH_SEEDS);
-        assertThat(found).as("within %d seeds from %d", SEARCH_SEEDS, seeded.seed()).isNotNull();
-        System.out.printf("feed: %s: %s%n", seeded, found.getValue());
-        run(found.getKey());
+        run(seeded.assertFound(FeedScenario.class, "helenus.feed.search"));
     }
 }

@@ -10,8 +10,6 @@ import java.util.function.LongConsumer;
 
 /// An injected bug, with a seed for which a scenario class exposes it.
 public record ScenarioBug(long seed, InjectedBug bug) {
-    private static final int SEEDS_MAX = 50;
-
     /// See [InjectedBug].
     public static ScenarioBug of(long seed, String name, String file, String right, String wrong) {
         return new ScenarioBug(seed, new InjectedBug(name, file, right, wrong));
@@ -22,8 +20,7 @@ public record ScenarioBug(long seed, InjectedBug bug) {
         assertThat(bug.source(BugInjector.root())).contains(bug.wrong());
     }
 
-    /// Runs the scenario with the bug, and prints its failure. Any change in what nodes do can invalidate the recorded seed,
-    /// so the next ones are tried then.
+    /// Runs the scenario with the bug, and prints its failure. A change of behaviour can invalidate the recorded seed.
     ///
     /// @param searchProperty a system property with the number of seeds to try from 1, instead of the recorded one
     /// @return the seed that has failed
@@ -32,13 +29,10 @@ public record ScenarioBug(long seed, InjectedBug bug) {
         long searched = Long.getLong(searchProperty, 0);
         Map.Entry<Long, String> found =
                 BugInjector.firstFailure(
-                        bug,
-                        scenario,
-                        searched > 0 ? 1 : seed,
-                        searched > 0 ? searched : SEEDS_MAX);
+                        bug, scenario, searched > 0 ? 1 : seed, Math.max(searched, 1));
         assertThat(found)
                 .withFailMessage(
-                        "No seed from %d on exposes '%s'. Search further with -D%s=1000",
+                        "Seed %d does not expose '%s'. Find a new one with -D%s=100",
                         seed, this, searchProperty)
                 .isNotNull();
         System.out.printf("%s: seed %d: %s%n", this, found.getKey(), found.getValue());
