@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -116,19 +117,25 @@ final class TidyTest {
         JavaCompiler compiler = Objects.requireNonNull(ToolProvider.getSystemJavaCompiler());
         try (StandardJavaFileManager files =
                 compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            List<Path> paths = SOURCES.keySet().stream().map(ROOT::resolve).toList();
-            JavacTask task =
-                    (JavacTask)
-                            compiler.getTask(
-                                    null,
-                                    files,
-                                    _ -> {}, // the build has compiled them already
-                                    List.of("-proc:none"),
-                                    null,
-                                    files.getJavaFileObjectsFromPaths(paths));
-            SourcePositions positions = Trees.instance(task).getSourcePositions();
-            for (CompilationUnitTree unit : task.parse()) {
-                measure(unit, positions, tooLong);
+            // The syntax trees of all files together would fill most of the heap.
+            for (List<Path> paths :
+                    SOURCES.keySet().stream()
+                            .map(ROOT::resolve)
+                            .gather(Gatherers.windowFixed(50))
+                            .toList()) {
+                JavacTask task =
+                        (JavacTask)
+                                compiler.getTask(
+                                        null,
+                                        files,
+                                        _ -> {}, // the build has compiled them already
+                                        List.of("-proc:none"),
+                                        null,
+                                        files.getJavaFileObjectsFromPaths(paths));
+                SourcePositions positions = Trees.instance(task).getSourcePositions();
+                for (CompilationUnitTree unit : task.parse()) {
+                    measure(unit, positions, tooLong);
+                }
             }
         }
         assertThat(tooLong.keySet()).isEqualTo(new TreeSet<>(LONG_METHODS));
