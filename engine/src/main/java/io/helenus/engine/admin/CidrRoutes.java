@@ -4,6 +4,7 @@ import io.helenus.engine.auth.Cidr;
 import io.helenus.engine.auth.RoleCatalog;
 import io.helenus.engine.auth.RoleChange;
 import io.helenus.engine.auth.Roles;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.json.Json;
 import java.net.InetAddress;
@@ -96,8 +97,7 @@ public final class CidrRoutes {
                     if (failure == null) {
                         return groups();
                     }
-                    if ((failure instanceof CompletionException ? failure.getCause() : failure)
-                            instanceof CqlException refused) {
+                    if (Callbacks.cause(failure) instanceof CqlException refused) {
                         throw AdminException.conflict(String.valueOf(refused.getMessage()));
                     }
                     throw new CompletionException(failure);

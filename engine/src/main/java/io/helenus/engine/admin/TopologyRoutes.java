@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.NodeLookup;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.metadata.QuorumRecovery;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.topology.TopologyOperator;
 import java.util.ArrayList;
@@ -51,10 +52,7 @@ public final class TopologyRoutes {
                             if (failure == null) {
                                 return answer;
                             }
-                            Throwable cause =
-                                    failure instanceof CompletionException
-                                            ? failure.getCause()
-                                            : failure;
+                            Throwable cause = Callbacks.cause(failure);
                             throw cause instanceof InvalidTransformationException refusal
                                     ? conflict(refusal)
                                     : new CompletionException(cause);

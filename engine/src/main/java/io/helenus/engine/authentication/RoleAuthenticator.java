@@ -6,6 +6,7 @@ import io.helenus.engine.auth.Authorizer;
 import io.helenus.engine.auth.PasswordHashes;
 import io.helenus.engine.auth.Role;
 import io.helenus.engine.auth.RoleCatalog;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.metrics.LogText;
@@ -15,7 +16,6 @@ import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -156,7 +156,7 @@ public final class RoleAuthenticator implements Authenticator {
     }
 
     private Login notChecked(String user, InetSocketAddress client, Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Callbacks.cause(failure);
         return refuse(
                 user,
                 client,

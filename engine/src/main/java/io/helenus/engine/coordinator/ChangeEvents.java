@@ -41,12 +41,9 @@ public final class ChangeEvents {
     /// Records that rows were loaded into a table. Blocks until a quorum of every bucket's replicas has the event.
     public void recordLoad(UUID tableId) throws IOException {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        BlockingWaiter waiter = new BlockingWaiter();
-        Callbacks.whenComplete(result, (_, _) -> waiter.wake());
         record(tableId, ChangeKind.LOAD, result);
-        waiter.await(result::isDone);
-        if (result.isCompletedExceptionally()) {
-            Throwable failure = result.exceptionNow();
+        Throwable failure = BlockingWaiter.failureOf(result);
+        if (failure != null) {
             throw new IOException(failure.getMessage(), failure);
         }
     }

@@ -1,5 +1,6 @@
 package io.helenus.engine.error;
 
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
@@ -23,6 +24,13 @@ public final class Callbacks {
                 LOG.error("A scheduled task failed", e);
             }
         };
+    }
+
+    /// The failure of a stage, without the `CompletionException` that a dependent stage wraps it in.
+    public static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null
+                ? failure.getCause()
+                : failure;
     }
 
     /// Runs the callback when and where [CompletionStage#whenComplete] does, and logs what it throws. A failure of

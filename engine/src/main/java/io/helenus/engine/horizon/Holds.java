@@ -146,7 +146,7 @@ final class Holds {
                         } else if (logged.permits("hold")) {
                             LOG.warn(
                                     "A change feed is held back by an unfinished LWT or transaction; retrying. Cause: {}",
-                                    Stages.cause(failure).getMessage());
+                                    Callbacks.cause(failure).getMessage());
                         }
                     });
         }

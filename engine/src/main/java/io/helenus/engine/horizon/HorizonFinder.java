@@ -177,7 +177,7 @@ final class HorizonFinder {
         /// Otherwise a consumer at `ONE` could get a position in the future, and would skip all changes until then.
         private boolean isOwnClockWrong(@Nullable Throwable failure) {
             return failure != null
-                    && Stages.cause(failure) instanceof HorizonMessages.RequestFailedException e
+                    && Callbacks.cause(failure) instanceof HorizonMessages.RequestFailedException e
                     && e.isInFuture()
                     && !environment.clock().isVerified();
         }

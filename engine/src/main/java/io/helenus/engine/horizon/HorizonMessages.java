@@ -179,7 +179,7 @@ final class HorizonMessages {
                         messages.respond(from, request, buffer(response));
                         return;
                     }
-                    Throwable cause = Stages.cause(failure);
+                    Throwable cause = Callbacks.cause(failure);
                     int code = cause instanceof FutureChangeTimeException ? IN_FUTURE : FAILED;
                     messages.fail(from, request, code, String.valueOf(cause.getMessage()));
                 });

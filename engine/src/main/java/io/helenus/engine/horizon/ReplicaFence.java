@@ -101,7 +101,7 @@ final class ReplicaFence implements ChangeFence {
                         if (failure == null) {
                             next.run();
                         } else {
-                            callback.failed(Stages.cause(failure));
+                            callback.failed(Callbacks.cause(failure));
                         }
                     });
         }

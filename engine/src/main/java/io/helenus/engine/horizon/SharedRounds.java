@@ -52,7 +52,7 @@ final class SharedRounds {
                         running--;
                     }
                     beginIfPossible();
-                    Throwable cause = failure == null ? null : Stages.cause(failure);
+                    Throwable cause = failure == null ? null : Callbacks.cause(failure);
                     for (Waiter waiter : waiters) {
                         waiter.ended(cause == null ? time : 0, cause);
                     }

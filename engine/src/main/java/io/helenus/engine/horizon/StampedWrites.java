@@ -164,7 +164,8 @@ public final class StampedWrites {
                             resume(step);
                         } else {
                             notWritten(
-                                    errors.ofWrite(Stages.cause(failure), consistency(), type()));
+                                    errors.ofWrite(
+                                            Callbacks.cause(failure), consistency(), type()));
                         }
                     });
             return false;

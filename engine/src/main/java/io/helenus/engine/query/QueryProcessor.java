@@ -60,7 +60,6 @@ import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
@@ -928,7 +927,7 @@ public final class QueryProcessor implements RequestHandler {
     }
 
     private static CqlException ofDefinition(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Callbacks.cause(failure);
         return cause instanceof CqlException e
                 ? e
                 : new CqlException(ErrorCode.SERVER_ERROR, String.valueOf(cause));

@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -133,15 +132,12 @@ public final class ReplicaSync {
     /// the rows include the changes of every hold that was released before.
     public void copyFeedState(Set<UUID> sources) throws ReplicaSyncException {
         for (ReplicaNode source : live(sources)) {
-            CompletableFuture<Void> copied = changeOrder.inherit(source).toCompletableFuture();
-            BlockingWaiter waiter = new BlockingWaiter();
-            Callbacks.whenComplete(copied, (_, _) -> waiter.wake());
-            waiter.await(copied::isDone);
-            if (copied.isCompletedExceptionally()) {
+            Throwable failure = BlockingWaiter.failureOf(changeOrder.inherit(source));
+            if (failure != null) {
                 throw new ReplicaSyncException(
                         Reason.UNREACHABLE,
                         "The change feed state of %s was not copied: %s"
-                                .formatted(source, copied.exceptionNow().getMessage()));
+                                .formatted(source, Callbacks.cause(failure).getMessage()));
             }
         }
     }

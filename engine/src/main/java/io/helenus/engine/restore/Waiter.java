@@ -5,7 +5,6 @@ import io.helenus.engine.error.CqlException;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -46,7 +45,7 @@ final class Waiter {
             return future.resultNow();
         }
         Throwable failure = future.exceptionNow();
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Callbacks.cause(failure);
         if (cause instanceof CqlException known) {
             throw known;
         }

@@ -22,7 +22,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -208,10 +207,7 @@ final class StreamHandshake extends ByteToMessageDecoder {
     }
 
     private void loginFailed(ChannelHandlerContext context, Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = Callbacks.cause(failure);
         boolean isFinal = cause instanceof CqlException e && e.code() != ErrorCode.OVERLOADED;
         // Not logged here: the authenticator reports failed logins.
         fail(

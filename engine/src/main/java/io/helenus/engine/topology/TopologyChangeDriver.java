@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -194,10 +193,7 @@ public final class TopologyChangeDriver {
             if (failure == null) {
                 return value;
             }
-            Throwable cause =
-                    failure instanceof CompletionException && failure.getCause() != null
-                            ? failure.getCause()
-                            : failure;
+            Throwable cause = Callbacks.cause(failure);
             boolean isPlain = cause.getClass() == IOException.class; // its message says it all
             throw new IOException(
                     "The topology change failed: " + (isPlain ? cause.getMessage() : cause), cause);

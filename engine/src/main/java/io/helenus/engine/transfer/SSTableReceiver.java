@@ -106,7 +106,8 @@ public final class SSTableReceiver {
     /// The source's files may have columns that this node has not heard of.
     private void awaitSchema(long epoch) throws TransferException {
         if (environment.cluster().epoch() < epoch
-                && Stages.failureOf(environment.cluster().reached(epoch, TIMEOUT_NANOS)) != null) {
+                && BlockingWaiter.failureOf(environment.cluster().reached(epoch, TIMEOUT_NANOS))
+                        != null) {
             throw new TransferException(
                     Reason.TRANSIENT, "This node has not reached metadata epoch " + epoch);
         }

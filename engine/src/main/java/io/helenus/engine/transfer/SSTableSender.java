@@ -1,6 +1,7 @@
 package io.helenus.engine.transfer;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.Messenger;
@@ -139,7 +140,8 @@ final class SSTableSender {
 
     private void awaitEpoch(long epoch) throws NotNowException {
         if (environment.cluster().epoch() < epoch
-                && Stages.failureOf(environment.cluster().reached(epoch, EPOCH_NANOS)) != null) {
+                && BlockingWaiter.failureOf(environment.cluster().reached(epoch, EPOCH_NANOS))
+                        != null) {
             throw new NotNowException("it has not reached metadata epoch " + epoch);
         }
     }
@@ -155,7 +157,7 @@ final class SSTableSender {
     /// Every write that this node has acknowledged so far is in an SSTable when this returns.
     private ByteBuffer prepare(Selection selection) throws NotNowException, IOException {
         TableStore table = table(selection);
-        Throwable failure = Stages.failureOf(table.flush());
+        Throwable failure = BlockingWaiter.failureOf(table.flush());
         if (failure != null) {
             throw new IOException(failure.getMessage(), failure);
         }

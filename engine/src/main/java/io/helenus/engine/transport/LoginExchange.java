@@ -13,7 +13,6 @@ import io.helenus.sstable.model.ByteWriter;
 import io.netty.channel.Channel;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /// The login of one connection: AUTHENTICATE, AUTH_RESPONSE with SASL PLAIN, then AUTH_SUCCESS or an error, after
@@ -111,10 +110,7 @@ final class LoginExchange {
     }
 
     private static CqlException error(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null
-                        ? failure.getCause()
-                        : failure;
+        Throwable cause = Callbacks.cause(failure);
         return cause instanceof CqlException known ? known : Dispatcher.serverError(cause);
     }
 

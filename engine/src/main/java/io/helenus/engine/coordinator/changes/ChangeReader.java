@@ -3,7 +3,6 @@ package io.helenus.engine.coordinator.changes;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.coordinator.request.ReplicaClient;
-import io.helenus.engine.coordinator.request.ResponseWaiter;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.horizon.ChangeOrder;
@@ -11,18 +10,14 @@ import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.ReplicaRequest;
 import io.helenus.engine.storage.StorageEngine;
 import java.util.Objects;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// The coordinator's entry point for reading change feeds. Any thread that may block.
 public final class ChangeReader {
     public static final long NO_HORIZON = ChangeOrder.NO_HORIZON;
-
-    private record Outcome<T extends @Nullable Object>(
-            @Nullable T value, @Nullable Throwable failure) {}
 
     private final ReplicaClient calls;
     private final ChangeServer server;
@@ -62,21 +57,12 @@ public final class ChangeReader {
     }
 
     static <T extends @Nullable Object> @Nullable T await(CompletionStage<T> stage) {
-        ResponseWaiter waiter = new BlockingWaiter();
-        AtomicReference<@Nullable Outcome<T>> ended = new AtomicReference<>();
-        Callbacks.whenComplete(
-                stage,
-                (value, failure) -> {
-                    ended.set(new Outcome<>(value, failure));
-                    waiter.wake();
-                });
-        waiter.await(() -> ended.get() != null);
-        Outcome<T> outcome = Objects.requireNonNull(ended.get());
-        Throwable failure = outcome.failure;
+        CompletableFuture<T> result = stage.toCompletableFuture();
+        Throwable failure = BlockingWaiter.failureOf(result);
         if (failure == null) {
-            return outcome.value;
+            return result.resultNow();
         }
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Callbacks.cause(failure);
         throw cause instanceof RuntimeException e ? e : new IllegalStateException(cause);
     }
 }

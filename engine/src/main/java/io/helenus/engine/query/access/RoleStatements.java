@@ -25,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -246,7 +245,7 @@ public final class RoleStatements {
     }
 
     private static CqlException clientError(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        Throwable cause = Callbacks.cause(failure);
         return cause instanceof CqlException e
                 ? e
                 : new CqlException(ErrorCode.SERVER_ERROR, String.valueOf(cause));

@@ -245,13 +245,11 @@ final class ReplicaSession {
 
     private static void await(CompletableFuture<Void> stage, String what)
             throws ReplicaSyncException {
-        BlockingWaiter waiter = new BlockingWaiter();
-        Callbacks.whenComplete(stage, (_, _) -> waiter.wake());
-        waiter.await(stage::isDone);
-        if (stage.isCompletedExceptionally()) {
+        Throwable failure = BlockingWaiter.failureOf(stage);
+        if (failure != null) {
             throw new ReplicaSyncException(
                     Reason.REJECTED,
-                    "its %s failed: %s".formatted(what, stage.exceptionNow().getMessage()));
+                    "its %s failed: %s".formatted(what, Callbacks.cause(failure).getMessage()));
         }
     }
 }
