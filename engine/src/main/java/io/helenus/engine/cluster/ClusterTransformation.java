@@ -5,7 +5,6 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.TombstoneGc;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.SortedSet;
@@ -35,7 +34,7 @@ public sealed interface ClusterTransformation {
                         default -> TableOptions.DEFAULT;
                     };
             if (options.changeFeed().isEnabled()
-                    || options.transactionalMode() != TransactionalMode.OFF
+                    || options.isTransactional()
                     || options.conflictResolution() != ConflictResolution.TIMESTAMP) {
                 return FeatureLevel.FIVE;
             }

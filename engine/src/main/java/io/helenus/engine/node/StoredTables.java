@@ -12,7 +12,6 @@ import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.schemaservice.TableLifecycle;
 import io.helenus.engine.storage.LogOrigin;
@@ -145,8 +144,7 @@ final class StoredTables implements TableLifecycle {
     }
 
     private static boolean needsPaxosTable(TableSchema table) {
-        return table.changeLog() != null
-                || table.options().transactionalMode() != TransactionalMode.OFF;
+        return table.changeLog() != null || table.options().isTransactional();
     }
 
     private static boolean hasTable(Schema schema, Predicate<TableSchema> test) {

@@ -7,7 +7,6 @@ import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.options.ChangeFeedOption;
 import io.helenus.engine.schema.options.PartitionRateLimit;
 import io.helenus.engine.schema.options.ReadRepair;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.storage.TableStore;
 import java.util.UUID;
 
@@ -77,7 +76,7 @@ public final class ReplicatedTable {
 
     /// Whether its writes and its reads by partition key are transactions.
     public boolean isTransactional() {
-        return options.transactionalMode() != TransactionalMode.OFF;
+        return options.isTransactional();
     }
 
     public PartitionRateLimit rateLimit() {

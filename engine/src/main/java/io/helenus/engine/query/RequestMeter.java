@@ -164,10 +164,14 @@ final class RequestMeter {
             long begunMicros) {
         long micros = wallMicros.getAsLong() - begunMicros;
         count(slot, table, micros);
-        if (slow.isSlow(micros)) {
-            slow.add(withoutValues(bound.text()), client.remoteAddress(), micros, 1);
-        }
+        logIfSlow(bound, client, micros);
         return micros;
+    }
+
+    private void logIfSlow(Statement.Bound write, ClientState client, long micros) {
+        if (slow.isSlow(micros)) {
+            slow.add(withoutValues(write.text()), client.remoteAddress(), micros, 1);
+        }
     }
 
     /// What is needed to count a batch when it has ended.
@@ -230,13 +234,7 @@ final class RequestMeter {
             ReplicatedTable table, Statement.Bound bound, Request request, long begunMicros) {
         conditional(Counts.SHARED_SLOT, table, begunMicros);
         request.elapsedMicros = wallMicros.getAsLong() - begunMicros;
-        if (slow.isSlow(request.elapsedMicros)) {
-            slow.add(
-                    withoutValues(bound.text()),
-                    request.client.remoteAddress(),
-                    request.elapsedMicros,
-                    1);
-        }
+        logIfSlow(bound, request.client, request.elapsedMicros);
     }
 
     private static void count(int slot, ReplicatedTable table, long micros) {

@@ -98,7 +98,7 @@ public final class ReplicaWriter {
             task.applied(); // it came too late
         } else {
             boolean isForced = WritePayload.isForced(payload);
-            // Paxos commits are forced, and their holds protect their changes instead of the fence.
+            // Paxos commits are fsynced. Their holds protect their changes, not the fence.
             boolean isFenced = origin == WriteOrigin.CLIENT && !isForced;
             begin(batch, isForced, fence.guard(batch, isFenced, task));
         }

@@ -1,6 +1,5 @@
 package io.helenus.engine.schema;
 
-import io.helenus.engine.schema.options.TransactionalMode;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -79,8 +78,7 @@ public final class Schema {
     }
 
     public boolean hasTransactionalTables() {
-        return tablesById.values().stream()
-                .anyMatch(table -> table.options().transactionalMode() != TransactionalMode.OFF);
+        return tablesById.values().stream().anyMatch(table -> table.options().isTransactional());
     }
 
     /// The schema of the next epoch.

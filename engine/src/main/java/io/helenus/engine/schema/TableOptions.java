@@ -28,9 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The options of a table, all valid, each with a value. Names and defaults are Cassandra 5.0's.
 ///
-/// `minIndexInterval`, `maxIndexInterval` and `crcCheckChance` say something about files that are
-/// laid out differently from ours. They are kept for the tools that set and show them. So is the flag
-/// `cdc = true`, which does nothing in a Cassandra either unless `cdc_enabled` is set in its configuration;
+/// `minIndexInterval`, `maxIndexInterval` and `crcCheckChance` describe Cassandra's file format, and are stored only for
+/// tools that set and show them. The flag `cdc = true` has no effect either, as in Cassandra without `cdc_enabled`;
 /// `changeFeed` is the map form of that option.
 public record TableOptions(
         SpeculativeRetry additionalWritePolicy,
@@ -356,6 +355,11 @@ public record TableOptions(
     private ConflictResolution conflictResolution(Properties properties) {
         String text = properties.text(ConflictResolution.OPTION);
         return text == null ? conflictResolution : ConflictResolution.of(text);
+    }
+
+    /// Whether the table's writes and its reads by partition key are transactions. That begins while the mode is enabling.
+    public boolean isTransactional() {
+        return transactionalMode != TransactionalMode.OFF;
     }
 
     /// As [ColdStorageOption#horizon]: an SSTable with no later write timestamp belongs in cold storage.

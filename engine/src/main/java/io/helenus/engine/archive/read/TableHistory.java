@@ -9,7 +9,6 @@ import io.helenus.engine.archive.format.ArchiveEvent.SchemaEvent;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.archive.read.ArchivedTable.Gap;
 import io.helenus.engine.archive.read.ArchivedTable.Window;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.transfer.RangeSet;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -89,9 +88,7 @@ final class TableHistory {
         return schemaEvents.stream()
                 .filter(this::isOwnDefinition)
                 .map(event -> ((Definition) event).decode().table(key.name()))
-                .anyMatch(table ->
-                        table != null
-                                && table.options().transactionalMode() != TransactionalMode.OFF);
+                .anyMatch(table -> table != null && table.options().isTransactional());
     }
 
     /// Of the table's cluster.

@@ -11,7 +11,6 @@ import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 
@@ -45,7 +44,9 @@ public final class ChangesPlan {
         ChangeSelectors functions = new ChangeSelectors(table, ofWritten);
         select =
                 new SelectAnalyzer(table, HiddenCells.NOTHING, binder, ofWritten, functions)
-                        .analyze(withSelection(statement, functions), text);
+                        .analyze(
+                                statement.withSelection(functions.expand(statement.selection())),
+                                text);
         since = SinceClause.bind(changes.since(), table, binder);
         heartbeat = changes.heartbeat();
         base = stored.apply(table);
@@ -81,22 +82,6 @@ public final class ChangesPlan {
         if (isPresent) {
             throw CqlException.invalid(clause + " is not supported on a change feed");
         }
-    }
-
-    private static Select withSelection(Select statement, ChangeSelectors functions) {
-        return new Select(
-                statement.json(),
-                false,
-                functions.expand(statement.selection()),
-                statement.table(),
-                statement.where(),
-                List.of(),
-                List.of(),
-                null,
-                statement.limit(),
-                false,
-                statement.timeout(),
-                statement.changes());
     }
 
     /// The select list, the token restriction and the limit, as of a scan of the table.

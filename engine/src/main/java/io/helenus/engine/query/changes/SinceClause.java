@@ -4,7 +4,6 @@ import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.TermBinder;
-import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
@@ -59,9 +58,7 @@ final class SinceClause {
                 switch (term) {
                     case Term.Null _, Term.BindMarker _ -> false;
                     case Term.Literal literal -> literal.kind() != Term.Kind.HEX;
-                    default ->
-                            new TermTypes(binder.types(), binder.functions()).exactType(term)
-                                    != NativeType.BLOB;
+                    default -> binder.termTypes().exactType(term) != NativeType.BLOB;
                 };
         CqlType type = isTimestamp ? NativeType.TIMESTAMP : NativeType.BLOB;
         ColumnSpec receiver = new ColumnSpec(table.keyspace(), table.name(), "[since]", type);

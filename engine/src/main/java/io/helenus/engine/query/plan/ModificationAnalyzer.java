@@ -15,7 +15,6 @@ import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
@@ -220,8 +219,7 @@ public final class ModificationAnalyzer {
             }
             regulars |= !column.isStatic();
             ColumnOperation operation =
-                    condition == null
-                                    && table.options().transactionalMode() == TransactionalMode.OFF
+                    condition == null && !table.options().isTransactional()
                             ? operation(assignment, column)
                             : conditional(assignment, column);
             if (again && operation instanceof AddToCounter more) {

@@ -6,7 +6,6 @@ import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.types.NativeType;
 import io.helenus.gossip.ring.Murmur3Token;
@@ -92,7 +91,7 @@ public final class ModificationPlan {
         this.editsAgain = readsFirst && (isRepeated(staticComplex) || isRepeated(rowComplex));
         this.counts = operations.stream().anyMatch(AddToCounter.class::isInstance);
         this.condition = condition;
-        isTransactional = table.options().transactionalMode() != TransactionalMode.OFF;
+        isTransactional = table.options().isTransactional();
     }
 
     private static <T extends ColumnOperation> List<T> of(

@@ -1,12 +1,12 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.query.selector.CellTimes;
-import io.helenus.engine.query.selector.ComputedRow;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.siblings.Dot;
+import io.helenus.engine.types.ElementWriter;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +55,7 @@ final class Sibling implements RowValues {
 
     @Override
     public void write(int index, ByteWriter out) {
-        ComputedRow.write(values[index], out);
+        ElementWriter.write(out, values[index]);
     }
 
     @Override

@@ -18,7 +18,7 @@ public abstract class ComputedRow implements RowValues {
     public abstract byte @Nullable [] value(int index);
 
     /// Writes a value as the protocol's `[bytes]`.
-    public static void write(byte @Nullable [] value, ByteWriter out) {
+    static void write(byte @Nullable [] value, ByteWriter out) {
         if (value == null) {
             out.writeInt(-1);
         } else {

@@ -27,6 +27,7 @@ import io.helenus.engine.transaction.RequestToken;
 import io.helenus.engine.transaction.Snapshot;
 import io.helenus.engine.transaction.Transaction;
 import io.helenus.engine.transaction.Transactions;
+import io.helenus.engine.types.ElementWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
@@ -190,10 +191,7 @@ final class TransactionEvaluation implements Transaction {
                         case TransactionPlan.Reference(int row, int index) ->
                                 shown.value(row, index);
                     };
-            page.writeInt(value == null ? -1 : value.length);
-            if (value != null) {
-                page.writeBytes(value);
-            }
+            ElementWriter.write(page, value);
             requireRoom(page.length());
         }
         return page.toArray();

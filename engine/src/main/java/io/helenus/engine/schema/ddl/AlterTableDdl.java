@@ -338,7 +338,7 @@ final class AlterTableDdl {
         if (table.isCounter() && options.defaultTimeToLive() > 0) {
             throw CqlException.invalid("Cannot set default_time_to_live on a table with counters");
         }
-        ViewDdl.requireGrace(keyspace, table, options);
+        ViewDdl.checkBaseOptions(keyspace, table, options);
         return new SchemaTransformation.AlterOptions(
                 table.keyspace(),
                 table.name(),

@@ -2,7 +2,6 @@ package io.helenus.engine.schema.ddl;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.options.TransactionalMode;
 import org.jspecify.annotations.Nullable;
 
 /// What a table with `conflict_resolution = 'siblings'` cannot be combined with.
@@ -20,10 +19,7 @@ final class SiblingTableRules {
         refuseIf(after.hasStatic(), after, "static columns");
         refuseIf(after.isCompact(), after, "COMPACT STORAGE");
         refuseIf(after.options().changeFeed().isEnabled(), after, "a change feed");
-        refuseIf(
-                after.options().transactionalMode() != TransactionalMode.OFF,
-                after,
-                "transactions");
+        refuseIf(after.options().isTransactional(), after, "transactions");
     }
 
     /// @throws CqlException if the table has siblings

@@ -48,7 +48,7 @@ final class TableOptionRules {
                         "Cannot enable a change feed on counter table %s".formatted(table));
             }
         }
-        if (options.transactionalMode() != TransactionalMode.OFF) {
+        if (options.isTransactional()) {
             requireNoView(table, TransactionalMode.OPTION);
             if (table.isCounter()) {
                 throw CqlException.invalid(

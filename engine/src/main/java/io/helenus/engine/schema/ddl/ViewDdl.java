@@ -15,7 +15,6 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.Properties;
-import io.helenus.engine.schema.options.TransactionalMode;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +114,7 @@ final class ViewDdl {
             throw CqlException.invalid("Materialized views are not supported on counter tables");
         }
         SiblingTableRules.refuse(base, "materialized views");
-        if (base.options().transactionalMode() != TransactionalMode.OFF) {
+        if (base.options().isTransactional()) {
             throw CqlException.invalid(
                     "Materialized views are not supported on tables with transactional_mode = 'full'");
         }
@@ -195,11 +194,11 @@ final class ViewDdl {
     }
 
     /// Refuses options with which the views of a table would not get all of its changes.
-    static void requireGrace(KeyspaceSchema keyspace, TableSchema table, TableOptions options) {
+    static void checkBaseOptions(KeyspaceSchema keyspace, TableSchema table, TableOptions options) {
         if (keyspace.viewsOf(table).isEmpty()) {
             return;
         }
-        if (options.transactionalMode() != TransactionalMode.OFF) {
+        if (options.isTransactional()) {
             throw CqlException.invalid(
                     "Cannot enable transactions on table %s, which has materialized views"
                             .formatted(table));

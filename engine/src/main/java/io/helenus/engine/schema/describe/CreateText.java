@@ -247,7 +247,7 @@ final class CreateText {
         if (options.coldStorage().isSet()) {
             all.add(ColdStorageOption.OPTION + " = " + literal(options.coldStorage().asMap()));
         }
-        if (options.transactionalMode() != TransactionalMode.OFF) {
+        if (options.isTransactional()) {
             all.add(TransactionalMode.OPTION + " = " + literal(options.transactionalMode().text()));
         }
         if (options.conflictResolution() != ConflictResolution.TIMESTAMP) {

@@ -192,7 +192,7 @@ final class SchemaProjection {
                     .forEach((name, value) ->
                             extensions.put(ChangeFeedOption.OPTION + "." + name, value));
         }
-        if (options.transactionalMode() != TransactionalMode.OFF) {
+        if (options.isTransactional()) {
             extensions.put(
                     TransactionalMode.OPTION,
                     options.transactionalMode().name().toLowerCase(Locale.ROOT));

@@ -465,7 +465,7 @@ public final class DataCluster {
                 && (message.verb() == Verb.READ || message.verb() == Verb.PAXOS);
     }
 
-    /// Chooses, by recipient and message, further cases in which the sender is told that the connection broke.
+    /// Chooses, by recipient and message, further sends that fail with a broken connection.
     public void breakConnections(BiPredicate<DataNode, Message> chosen) {
         breaking = chosen;
     }
