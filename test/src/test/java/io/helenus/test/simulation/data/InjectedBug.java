@@ -76,7 +76,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
             new InjectedBug(
                     "a source streams without its memtable",
                     "transfer/SSTableSender.java",
-                    "Stages.failureOf(table.flush())",
+                    "BlockingWaiter.failureOf(table.flush())",
                     "null");
     public static final InjectedBug MISSING_RANGES_FORGOTTEN =
             new InjectedBug(
