@@ -87,6 +87,12 @@ public final class ChangeOrder {
         return finder.horizon();
     }
 
+    /// The latest result of [#horizon] on this node, or [#NO_HORIZON]. Sends no request.
+    public long knownHorizon(ReplicatedTable table, ConsistencyLevel level) {
+        HorizonFinder finder = finders.get(new Feed(table.id(), table.replicas(), level));
+        return finder == null ? NO_HORIZON : finder.known();
+    }
+
     /// Raises this replica's fence to a horizon. A replica must wait for this before it reads changes up to that horizon.
     public CompletionStage<Void> close(long horizon) {
         return local.close(horizon);

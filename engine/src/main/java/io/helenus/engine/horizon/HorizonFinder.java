@@ -74,9 +74,13 @@ final class HorizonFinder {
         return result;
     }
 
+    synchronized long known() {
+        return known > shared.clock().seen() ? ChangeOrder.NO_HORIZON : known; // it was rewound
+    }
+
     private synchronized long advance(long found) {
         long now = shared.clock().seen();
-        known = Math.max(found, known > now ? ChangeOrder.NO_HORIZON : known); // it was rewound
+        known = Math.max(found, known());
         askedNanos = environment.nanoTime().getAsLong();
         if (known != ChangeOrder.NO_HORIZON) {
             lagMicros = Math.max(now, environment.clock().micros()) - known;

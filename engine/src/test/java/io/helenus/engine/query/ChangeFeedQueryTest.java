@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -12,7 +13,9 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -348,6 +351,22 @@ final class ChangeFeedQueryTest {
         cluster.advanceClock(2000);
 
         assertThat(node.query(ALL, 2, first.pagingState()).lines().getFirst()).startsWith(EXPIRED);
+    }
+
+    @Test
+    void aPagingStateCannotMoveTheHorizonBeyondTheOneThatTheNodeFinds() {
+        insert(0, 3);
+        ByteBuffer state = ByteBuffer.wrap(node.query(ALL, 2, null).pagingState());
+        int checksumAt = state.limit() - Integer.BYTES;
+        int horizonAt = checksumAt - Long.BYTES;
+        state.putLong(horizonAt, state.getLong(horizonAt) + TimeUnit.SECONDS.toMicros(30));
+        CRC32C checksum = new CRC32C();
+        checksum.update(state.array(), 0, checksumAt);
+        state.putInt(checksumAt, (int) checksum.getValue());
+
+        assertThat(node.query(ALL, 2, state.array()).lines().getFirst()).startsWith("! 1200 ");
+        insert(3, 4);
+        assertThat(feed.rows(ALL)).hasSize(4);
     }
 
     @Test

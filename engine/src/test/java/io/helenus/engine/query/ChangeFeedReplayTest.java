@@ -76,6 +76,10 @@ final class ChangeFeedReplayTest {
         atOne.awaitFinal("t", writer);
         List<Map<String, String>> expected = atOne.rows(all);
         byte[] state = atOne.node().query(all, 1, null).pagingState();
+        LocalNode other = client(cluster, 1, ConsistencyLevel.ONE).node();
+        assertThat(FeedClient.rowsOf(other.query(all, expected.size(), state)))
+                .as("the next page from another coordinator")
+                .isEqualTo(expected.subList(1, expected.size()));
         cluster.advanceClock(1);
         cluster.runWithout(
                 2,

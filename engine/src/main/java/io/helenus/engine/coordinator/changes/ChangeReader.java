@@ -41,6 +41,16 @@ public final class ChangeReader {
         return Objects.requireNonNull(await(order.horizon(base, level)));
     }
 
+    /// Checks a horizon that a client has sent back. Replicas refuse writes before the horizon that they are read with, so
+    /// one that no node has found would make concurrent writes fail.
+    ///
+    /// @throws CqlException a read timeout, if this node cannot find a horizon that late
+    public void confirmHorizon(ReplicatedTable base, ConsistencyLevel level, long claimed) {
+        if (claimed > order.knownHorizon(base, level) && claimed > horizon(base, level)) {
+            throw timeout(base, level);
+        }
+    }
+
     /// The error for a query that needs a horizon when none is known.
     public CqlException timeout(ReplicatedTable base, ConsistencyLevel level) {
         return calls.failures().readTimeout(level, 0, base.replicas().required(level));

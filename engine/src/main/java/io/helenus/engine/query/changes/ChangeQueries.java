@@ -106,9 +106,7 @@ public final class ChangeQueries {
                 FeedPosition.decodeBody(resumeKey, plan.select().table(), plan.log.id());
         retention.requireRetained(start.time());
         long horizon = PositionWriter.horizonOf(resumeKey);
-        // Replicas refuse writes before the horizon, so a client must not choose a future one.
-        return horizon <= wallMicros.getAsLong()
-                ? new Interval(start, horizon)
-                : new Interval(start, Math.min(horizon, reader.horizon(plan.base(), level)));
+        reader.confirmHorizon(plan.base(), level, horizon);
+        return new Interval(start, horizon);
     }
 }
