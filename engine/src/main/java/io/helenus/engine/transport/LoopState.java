@@ -35,6 +35,7 @@ final class LoopState {
 
     final LoopCounters counters = new LoopCounters();
     final Dispatcher dispatcher;
+    final PageBuffer pages;
 
     final Request request = new Request();
     final SharedReads sharedReads = new SharedReads();
@@ -84,6 +85,7 @@ final class LoopState {
         this.shared = shared;
         this.eventLoop = eventLoop;
         dispatcher = new Dispatcher(this);
+        pages = new PageBuffer(eventLoop);
     }
 
     /// An empty writer. One that grew for a large result is not kept.

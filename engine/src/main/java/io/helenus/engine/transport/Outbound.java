@@ -248,7 +248,7 @@ final class Outbound {
             push();
             flush();
         }
-        out = context.alloc().directBuffer(Math.max(bytes, lastBytes));
+        out = loop.pages.allocate(context.alloc(), Math.max(bytes, lastBytes));
         buffer = out;
         return out;
     }

@@ -55,6 +55,10 @@ final class PageWriter {
 
     private Recipient recipient = Recipient.ANY;
     private long roomBytes;
+
+    /// The last page was large, so the next one takes a pooled buffer at once rather than grow a new one.
+    private boolean wasLarge;
+
     private long sortedBytes;
     private byte[] rank = NOTHING;
 
@@ -82,6 +86,9 @@ final class PageWriter {
         pageBytesMax = request.pageBytesMax;
         recipient = request.recipient;
         roomBytes = Recipient.FREE_BYTES;
+        if (wasLarge) {
+            spares.enlarge(rows.clear());
+        }
         sortedBytes = 0;
         int pageSize = selectPlan.nearest() == null ? request.pageSize : 0; // it has one page
         rows.clear();
@@ -427,6 +434,7 @@ final class PageWriter {
 
     /// Between pages: leaves a large buffer to the next large page, whichever thread writes it.
     void release() {
+        wasLarge = rows.length() > Recipient.FREE_BYTES;
         spares.keep(rows);
     }
 
