@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# The hardware's lower bounds for a request: the CPU time of a cache miss, and of the system calls on a loopback socket.
+# The hardware's lower bounds for a request: the CPU time of a cache miss, of the system calls on a loopback socket, and
+# of a read from the page cache.
 #
 #   test/bench/floor.sh
 set -euo pipefail

@@ -1,15 +1,22 @@
 package io.helenus.test.bench;
 
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
@@ -22,6 +29,9 @@ public final class HardwareFloor {
     private static final int LOADS = 2_000_000;
     private static final int EXCHANGES = 10_000;
     private static final int REQUEST_BYTES = 64;
+    private static final int FILE_BYTES = 128 << 20;
+    private static final int BLOCK_BYTES = 4 << 10;
+    private static final int FILE_READS = 100_000;
 
     private interface Measurement {
         double micros() throws Exception;
@@ -38,6 +48,7 @@ public final class HardwareFloor {
         print("a request alone, response of 130 bytes", () -> serve(1, 130));
         print("one of 16 pipelined requests, 130 bytes", () -> serve(16, 130));
         print("one of 16 pipelined requests, 3,500 bytes", () -> serve(16, 3500));
+        printFileRead();
     }
 
     private static void print(String work, Measurement measurement) throws Exception {
@@ -47,6 +58,26 @@ public final class HardwareFloor {
         }
         Arrays.sort(rounds);
         System.out.printf("| %s | %.3f |%n", work, rounds[ROUNDS / 2]);
+    }
+
+    private static void printFileRead() throws Exception {
+        Path path = Files.createTempFile("helenus-floor", null);
+        try (FileChannel file = FileChannel.open(path, READ, WRITE, DELETE_ON_CLOSE)) {
+            ByteBuffer block = ByteBuffer.allocateDirect(BLOCK_BYTES);
+            while (file.position() < FILE_BYTES) {
+                file.write(block.clear());
+            }
+            print("a random read of 4 KiB from the page cache", () -> readBlocks(file, block));
+        }
+    }
+
+    private static double readBlocks(FileChannel file, ByteBuffer block) throws IOException {
+        SplittableRandom random = new SplittableRandom(1);
+        double start = cpuMicros();
+        for (int i = 0; i < FILE_READS; i++) {
+            file.read(block.clear(), random.nextInt(FILE_BYTES - BLOCK_BYTES));
+        }
+        return (cpuMicros() - start) / FILE_READS;
     }
 
     /// Each cache line holds the index of the next one. Sattolo's shuffle makes them one cycle.
