@@ -38,13 +38,13 @@ final class FeedSimulationTest {
                         "Math.min(allowed, each.entry.floor())",
                         "Math.min(allowed, until)"),
                 ScenarioBug.of(
-                        6,
+                        16,
                         "an overdue hold is dropped without finishing its LWT",
                         "paxos/LwtHolds.java",
                         "table != null && !table.replicas().areHereOnly()",
                         "table != null && table.replicas().areHereOnly()"),
                 ScenarioBug.of(
-                        5,
+                        11,
                         "an overdue hold is dropped without finishing its transaction",
                         "transaction/AttemptChanges.java",
                         "instanceof Lock held)",
