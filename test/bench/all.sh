@@ -4,8 +4,8 @@
 #   test/bench/all.sh list
 #   test/bench/all.sh [--results DIR] [--peer DIR] all|targets|TABLE... [-- OPTION...]
 #
-# "list" prints each table's expected minutes on two cores, and its command. "targets" is a short selection of the main
-# results; "all" is every other table. Options after -- are added to each command.
+# "list" prints each table's expected minutes on two cores, and its command. "targets" selects the main results, and
+# "all" every table. Options after -- are added to each command.
 #
 # A table appends its output to DIR/TABLE.log, and keeps result files and HTML reports in DIR/TABLE/TIME. DIR/runs.tsv
 # records the commit, duration and exit code of each run. A table that has passed is skipped, so the same command resumes
@@ -18,20 +18,15 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 
 # Name, minutes and command. PEER and RESULTS stand for directories.
 tables='
-target-single       19  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,uncached --warmup 6 --max-warmup 35 --seconds 10 --flushes 1 --tail-seconds 45 --peer PEER --results RESULTS
-target-projection    2  projection.py --rounds 15
-target-first-minute  3  first-minute.sh --results RESULTS
-target-replicated    6  replicated.sh --rate 0 --warmup 5 --max-warmup 25 --seconds 6 --peer PEER --results RESULTS
-single              30  compare.sh --rounds 1 --only write,read,scan,timeseries,latest20,counter,lwt --warmup 10 --peer PEER --results RESULTS
+single              30  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,counter,lwt,uncached --warmup 10 --max-warmup 50 --seconds 12 --flushes 1 --tail-seconds 90 --peer PEER --results RESULTS
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
 tls                  6  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
-replicated          17  replicated.sh --warmup 10 --seconds 10 --peer PEER --results RESULTS
+replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
 transactions         8  transactions.sh --peer PEER --results RESULTS
-latency             16  latency.sh --peer PEER --results RESULTS
 first-minute         3  first-minute.sh --results RESULTS
-projection           3  projection.py
+projection           2  projection.py --rounds 15
 growth-rows         20  growth/rows.sh --results RESULTS
-growth-nodes        15  growth/nodes.sh --results RESULTS
+growth-nodes        13  growth/nodes.sh --max-warmup 40 --seconds 10 --results RESULTS
 neighbours           4  neighbours.sh
 authentication       4  authentication.sh --rounds 6
 indexes             15  indexes.sh --peer PEER
@@ -42,9 +37,9 @@ feed-writes-three    5  change-feed-writes.sh --nodes 3 --writes 500000
 aggregates          15  aggregates.sh --peer PEER
 feed-reads           2  change-feed-reads.py
 feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000
-compaction          12  compaction.sh --peer PEER
+compaction           6  compaction.sh --rounds 1 --rows 1000000 --peer PEER
 bulk-replicas        6  bulk-replicas.py
-repair-bootstrap    12  repair-bootstrap.sh PEER
+repair-bootstrap    14  repair-bootstrap.sh PEER
 repair               8  repair.py
 repair-paced         5  repair.py --rows 1000000 --seconds 72 --throughput 4MiB/s
 floor                1  floor.sh
@@ -53,7 +48,7 @@ parser               2  jmh.sh Pars
 ten-million          3  ten-million.sh
 bulk-import          4  bulk-twenty-million.sh
 cassandra-sstables   8  cassandra-sstables.sh --replicas 2,1 --peer PEER
-bulk-writer          3  bulk.sh --peer PEER
+bulk-writer          2  bulk.sh --peer PEER
 replay               5  replay.sh
 alone               20  alone.sh
 '
@@ -65,14 +60,14 @@ while [[ ${1:-} == --?* ]]; do
 done
 take_options '' 'results peer' "${options[@]}"
 
-names() { awk "NF && $1 {print \$1}" <<<"$tables"; } # an awk condition
+names() { awk 'NF {print $1}' <<<"$tables"; }
 while [ $# -gt 0 ] && [ "$1" != -- ]; do
   case $1 in
     list) sed '/^$/d' <<<"$tables"; exit ;;
-    targets) mapfile -t -O ${#chosen[@]} chosen < <(names '/^target-/') ;;
-    all) mapfile -t -O ${#chosen[@]} chosen < <(names '!/^target-/') ;;
+    targets) chosen+=(single replicated first-minute projection) ;;
+    all) mapfile -t -O ${#chosen[@]} chosen < <(names) ;;
     *)
-      grep -qxF -- "$1" <(names 1) || { echo "Unknown table $1; try '$0 list'" >&2; exit 2; }
+      grep -qxF -- "$1" <(names) || { echo "Unknown table $1; try '$0 list'" >&2; exit 2; }
       chosen+=("$1")
       ;;
   esac
