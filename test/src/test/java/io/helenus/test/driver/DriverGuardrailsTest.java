@@ -13,6 +13,7 @@ import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.helenus.engine.Helenus;
+import io.helenus.test.node.Administration;
 import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.Waiting;
@@ -75,17 +76,7 @@ final class DriverGuardrailsTest {
                             .set("drop_keyspace_enabled", "false")
                             .start());
         }
-        for (Helenus node : nodes) {
-            Waiting.until(
-                    "all up",
-                    () -> {
-                        String status = nodetool(node, 0, "status");
-                        return status.lines().filter(line -> line.startsWith("UN")).count()
-                                        == nodes.size()
-                                ? null
-                                : status;
-                    });
-        }
+        Administration.awaitAllUp(nodes);
         session = PatientDriver.open(nodes.getFirst().nativeAddress().orElseThrow());
         Waiting.until(
                 "all known",

@@ -63,9 +63,7 @@ public final class QueryCluster implements AutoCloseable {
             TIMEOUTS.forEach(timeout -> node.set(timeout, "30s"));
             nodes.add(node.start());
         }
-        for (Helenus node : nodes) {
-            Waiting.until("all up", () -> countUp(node) == nodes.size() ? null : "some are down");
-        }
+        Administration.awaitAllUp(nodes);
     }
 
     private Helenus.Builder builder(String name, String host) {
@@ -80,15 +78,6 @@ public final class QueryCluster implements AutoCloseable {
                 .set("start_admin", "true")
                 .set("admin_address", "127.0.0.1")
                 .set("admin_port", "0");
-    }
-
-    private static long countUp(Helenus node) throws IOException {
-        return new Administration(node.adminAddress().orElseThrow())
-                .get("/v1/status").objects("datacenters").stream()
-                        .flatMap(dataCenter -> dataCenter.objects("nodes").stream())
-                        .filter(seen -> seen.text("status").equals("UP"))
-                        .filter(seen -> seen.text("state").equals("NORMAL"))
-                        .count();
     }
 
     public static String dataCenter(int node) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.error.CqlException;
+import io.helenus.test.node.Administration;
 import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.Waiting;
 import java.io.IOException;
@@ -164,8 +165,12 @@ final class TransactionRestoreTest {
                             .set("listen_address", NETWORK + (FIRST_HOST + i))
                             .set("storage_port", Integer.toString(port))
                             .set("seeds", NETWORK + FIRST_HOST)
+                            .set("start_admin", "true")
+                            .set("admin_address", "127.0.0.1")
+                            .set("admin_port", "0")
                             .start());
         }
+        Administration.awaitAllUp(nodes);
     }
 
     /// Through the node with the latest clock, for which no moment of the test is in the future.
