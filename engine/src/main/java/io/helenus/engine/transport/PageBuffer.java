@@ -10,9 +10,10 @@ import org.jspecify.annotations.Nullable;
 /// itself, and the pool frees a chunk when it is empty, so each page would otherwise allocate, zero and fault in new
 /// memory. The buffer is released within a second. Its loop's thread alone uses it.
 final class PageBuffer {
-    static final int BYTES_MIN = 256 << 10;
-    static final int BYTES_MAX = 2 << 20;
     static final long KEPT_MILLIS = 1000;
+
+    private static final int BYTES_MIN = 256 << 10;
+    private static final int BYTES_MAX = 2 << 20;
 
     private final EventLoop eventLoop;
     private @Nullable ByteBuf kept;

@@ -86,12 +86,12 @@ final class PageWriter {
         pageBytesMax = request.pageBytesMax;
         recipient = request.recipient;
         roomBytes = Recipient.FREE_BYTES;
-        if (wasLarge) {
-            spares.enlarge(rows.clear());
-        }
         sortedBytes = 0;
         int pageSize = selectPlan.nearest() == null ? request.pageSize : 0; // it has one page
         rows.clear();
+        if (wasLarge) {
+            spares.enlarge(rows);
+        }
         rowCount = 0;
         pageRowsMax = pageSize > 0 ? pageSize : Integer.MAX_VALUE;
         rowsLeft = limit;
