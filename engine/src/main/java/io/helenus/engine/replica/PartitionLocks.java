@@ -1,65 +1,66 @@
 package io.helenus.engine.replica;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Serializes read-before-write operations on a partition, from the read to the end of the write. A waiter is called
-/// back when it gets the lock; no thread blocks. Locks are striped by token. Any thread.
+/// back when it gets the lock; no thread blocks. Any thread.
+///
+/// An LWT holds its lock over several round trips and fsyncs, so other partitions must not wait for it. Tokens are
+/// therefore locked individually, in stripes of four slots. The 1,024 slots bound the operations in progress, and with
+/// them their memory. An operation with several tokens in one stripe locks that stripe exclusively. Stripes are locked
+/// in ascending order, which prevents deadlock.
 public final class PartitionLocks {
-    private static final int QUEUES = 1024;
+    private static final int STRIPES = 256;
+    private static final int SLOTS = 4;
 
-    private final Queue<Turn>[] waiting;
-    private final @Nullable Turn[] holders = new Turn[QUEUES]; // each guarded by its queue
+    private final Stripe[] stripes = new Stripe[STRIPES];
     private final Executor executor;
 
     /// @param executor runs what had to wait; it may wait for a disk
-    @SuppressWarnings({"unchecked", "rawtypes"}) // there are no arrays of Queue<Turn>
     public PartitionLocks(Executor executor) {
         this.executor = executor;
-        waiting = new Queue[QUEUES];
-        for (int i = 0; i < QUEUES; i++) {
-            waiting[i] = new ArrayDeque<>(0);
+        for (int i = 0; i < STRIPES; i++) {
+            stripes[i] = new Stripe();
         }
     }
 
-    /// Takes a turn if nobody is before it in any of the queues.
+    /// Locks these partitions if all of them are free.
     ///
     /// @return null if it would have to wait
     public @Nullable Turn tryEnter(long... tokens) {
-        Turn turn = new Turn(queuesOf(tokens), null);
-        while (turn.entered < turn.queues.length) {
-            int queue = turn.queues[turn.entered];
-            synchronized (waiting[queue]) {
-                if (holders[queue] != null) {
-                    break;
-                }
-                holders[queue] = turn;
+        Turn turn = new Turn(claimsOf(tokens), null);
+        while (turn.entered < turn.claims.length) {
+            Claim claim = turn.next();
+            if (!stripes[claim.stripe].tryLock(claim)) {
+                turn.end();
+                return null;
             }
             turn.entered++;
         }
-        if (turn.entered == turn.queues.length) {
-            return turn;
-        }
-        turn.end();
-        return null;
+        return turn;
     }
 
     /// Queues for these partitions.
     ///
     /// @param task gets the turn when it has come, on the executor
     public void enter(Task task, long... tokens) {
-        goOn(new Turn(queuesOf(tokens), task));
+        advance(new Turn(claimsOf(tokens), task));
     }
 
     /// Queues for all partitions that there are.
     ///
     /// @param task gets the turn when it has come, on the executor
     public void enterAll(Task task) {
-        goOn(new Turn(IntStream.range(0, QUEUES).toArray(), task));
+        Claim[] all = IntStream.range(0, STRIPES).mapToObj(Claim::exclusive).toArray(Claim[]::new);
+        advance(new Turn(all, task));
     }
 
     /// What is done in a turn, which it has to end.
@@ -68,40 +69,136 @@ public final class PartitionLocks {
         void run(Turn turn);
     }
 
-    /// Always in the same order, so nobody waits for somebody who waits for him.
-    private static int[] queuesOf(long[] tokens) {
-        int[] queues = new int[tokens.length];
-        for (int i = 0; i < queues.length; i++) {
-            queues[i] = Math.floorMod(Long.hashCode(tokens[i]), QUEUES);
+    /// One claim for each stripe, in locking order.
+    private static Claim[] claimsOf(long[] tokens) {
+        if (tokens.length == 1) {
+            return new Claim[] {Claim.of(tokens[0])};
         }
-        return queues.length == 1 ? queues : Arrays.stream(queues).sorted().distinct().toArray();
+        Claim[] claims = new Claim[tokens.length];
+        Arrays.setAll(claims, i -> Claim.of(tokens[i]));
+        Arrays.sort(claims, (a, b) -> Integer.compare(a.stripe, b.stripe));
+        int count = 0;
+        for (Claim claim : claims) {
+            if (count == 0 || claims[count - 1].stripe != claim.stripe) {
+                claims[count++] = claim;
+            } else if (claims[count - 1].token != claim.token) {
+                claims[count - 1] = Claim.exclusive(claim.stripe);
+            }
+        }
+        return Arrays.copyOf(claims, count);
     }
 
-    private void goOn(Turn turn) {
-        while (turn.entered < turn.queues.length) {
-            int queue = turn.queues[turn.entered];
-            synchronized (waiting[queue]) {
-                if (holders[queue] != null) {
-                    waiting[queue].add(turn);
-                    return;
-                }
-                holders[queue] = turn;
+    private void advance(Turn turn) {
+        while (turn.entered < turn.claims.length) {
+            if (!stripes[turn.next().stripe].lockOrQueue(turn)) {
+                return;
             }
             turn.entered++;
         }
         executor.execute(turn);
     }
 
+    /// @param token ignored if the claim is exclusive
+    private record Claim(int stripe, long token, boolean isExclusive) {
+        static Claim of(long token) {
+            return new Claim(Math.floorMod(Long.hashCode(token), STRIPES), token, false);
+        }
+
+        static Claim exclusive(int stripe) {
+            return new Claim(stripe, 0, true);
+        }
+    }
+
+    /// A claim overtakes waiters for other tokens, but no exclusive one, which would starve. Guarded by its monitor.
+    private static final class Stripe {
+        private final long[] locked = new long[SLOTS];
+        private final Queue<Turn> waiting = new ArrayDeque<>(0);
+        private int count;
+        private boolean isExclusive;
+        private int exclusiveWaiters;
+
+        synchronized boolean tryLock(Claim claim) {
+            return exclusiveWaiters == 0 && lockIfFree(claim);
+        }
+
+        synchronized boolean lockOrQueue(Turn turn) {
+            if (tryLock(turn.next())) {
+                return true;
+            }
+            waiting.add(turn);
+            exclusiveWaiters += turn.next().isExclusive ? 1 : 0;
+            return false;
+        }
+
+        /// @return the waiters that now hold their claims
+        synchronized List<Turn> unlock(Claim claim) {
+            if (claim.isExclusive) {
+                isExclusive = false;
+            } else {
+                int slot = slotOf(claim.token);
+                locked[slot] = locked[--count];
+            }
+            return waiting.isEmpty() ? List.of() : grant(claim.isExclusive ? SLOTS : 1);
+        }
+
+        /// @param freed slots; no more waiters can proceed, so the queue of a hot partition is not scanned to its end
+        private List<Turn> grant(int freed) {
+            List<Turn> granted = new ArrayList<>(freed);
+            for (Iterator<Turn> each = waiting.iterator();
+                    each.hasNext() && granted.size() < freed; ) {
+                Turn waiter = each.next();
+                Claim claim = waiter.next();
+                if (lockIfFree(claim)) {
+                    each.remove();
+                    granted.add(waiter);
+                    exclusiveWaiters -= claim.isExclusive ? 1 : 0;
+                }
+                if (claim.isExclusive) {
+                    break;
+                }
+            }
+            return granted;
+        }
+
+        private boolean lockIfFree(Claim claim) {
+            if (isExclusive) {
+                return false;
+            }
+            if (claim.isExclusive) {
+                isExclusive = count == 0;
+                return isExclusive;
+            }
+            if (count == SLOTS || slotOf(claim.token) >= 0) {
+                return false;
+            }
+            locked[count++] = claim.token;
+            return true;
+        }
+
+        private int slotOf(long token) {
+            for (int i = 0; i < count; i++) {
+                if (locked[i] == token) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+    }
+
     /// The right to read and write some partitions, until it is given back.
     public final class Turn implements Runnable {
-        private final int[] queues;
+        private final Claim[] claims;
         private final @Nullable Task task;
-        private int entered; // by whoever moves it on: the queues order that
+        private int entered; // by the thread that advances it; the stripes' monitors order those
         private boolean ended;
 
-        private Turn(int[] queues, @Nullable Task task) {
-            this.queues = queues;
+        private Turn(Claim[] claims, @Nullable Task task) {
+            this.claims = claims;
             this.task = task;
+        }
+
+        private Claim next() {
+            return claims[entered];
         }
 
         @Override
@@ -120,15 +217,9 @@ public final class PartitionLocks {
                 ended = true;
             }
             for (int i = 0; i < entered; i++) {
-                int queue = queues[i];
-                Turn next;
-                synchronized (waiting[queue]) {
-                    next = waiting[queue].poll();
-                    holders[queue] = next;
-                }
-                if (next != null) {
-                    next.entered++;
-                    goOn(next);
+                for (Turn waiter : stripes[claims[i].stripe].unlock(claims[i])) {
+                    waiter.entered++;
+                    advance(waiter);
                 }
             }
         }

@@ -9,11 +9,15 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.LongStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import org.junit.jupiter.api.Test;
 
 class PartitionLocksTest {
+    /// Its multiples are in one stripe.
+    private static final long COLLIDING = 1 << 16;
+
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private final PartitionLocks queues = new PartitionLocks(tasks::add);
 
@@ -50,20 +54,64 @@ class PartitionLocksTest {
         assertThat(order).containsExactly(0, 1, 2, 3, 4);
     }
 
+    @Test
+    void aPartitionDoesNotWaitForAHotOneInItsStripe() {
+        assertThat(queues.tryEnter(COLLIDING)).isNotNull();
+        for (int i = 0; i < 100; i++) {
+            queues.enter(PartitionLocks.Turn::end, COLLIDING);
+        }
+
+        assertThat(queues.tryEnter(2 * COLLIDING)).isNotNull();
+        assertThat(queues.tryEnter(2 * COLLIDING)).isNull();
+    }
+
+    @Test
+    void theOperationsInProgressAreBounded() {
+        long locked =
+                LongStream.range(0, 100_000)
+                        .filter(token -> queues.tryEnter(token) != null)
+                        .count();
+
+        assertThat(locked).isEqualTo(1_024);
+    }
+
+    @Test
+    void laterOperationsDoNotStarveALockOnAllPartitions() {
+        List<String> order = new ArrayList<>();
+        PartitionLocks.Turn first = queues.tryEnter(COLLIDING);
+        queues.enterAll(turn -> {
+            order.add("all");
+            turn.end();
+        });
+        queues.enter(_ -> order.add("later"), 2 * COLLIDING);
+        assertThat(tasks).isEmpty();
+
+        first.end();
+        runAll();
+
+        assertThat(order).containsExactly("all", "later");
+    }
+
     /// Whatever the order in which turns begin and end.
     @Property(tries = 300, seed = "1")
-    void everybodyHasHisPartitionsForHimselfAndAllHaveATurn(@ForAll long seed) {
+    void locksAreExclusiveAndEveryWaiterGetsOne(@ForAll long seed) {
         Random random = new Random(seed);
         Set<Long> taken = new HashSet<>();
         List<Runnable> ends = new ArrayList<>();
         int[] done = {0};
         int turns = 40;
+        // Three stripes, each with more tokens than slots.
+        long[] all = LongStream.range(0, 18).map(i -> i / 3 * COLLIDING + i % 3).toArray();
         for (int i = 0; i < turns; i++) {
-            Set<Long> wanted = new HashSet<>();
-            for (int j = 0; j <= random.nextInt(3); j++) {
-                wanted.add((long) random.nextInt(6));
-            }
-            queues.enter(
+            boolean locksAll = random.nextInt(20) == 0;
+            long[] tokens =
+                    locksAll
+                            ? all
+                            : random.ints(1 + random.nextInt(3), 0, all.length)
+                                    .mapToLong(index -> all[index])
+                                    .toArray();
+            Set<Long> wanted = Set.copyOf(LongStream.of(tokens).boxed().toList());
+            PartitionLocks.Task task =
                     turn -> {
                         for (Long token : wanted) {
                             assertThat(taken.add(token)).as("token %s is free", token).isTrue();
@@ -73,8 +121,12 @@ class PartitionLocksTest {
                             done[0]++;
                             turn.end();
                         });
-                    },
-                    wanted.stream().mapToLong(Long::longValue).toArray());
+                    };
+            if (locksAll) {
+                queues.enterAll(task);
+            } else {
+                queues.enter(task, tokens);
+            }
             if (random.nextBoolean()) {
                 step(random, ends);
             }
@@ -84,6 +136,9 @@ class PartitionLocksTest {
         }
 
         assertThat(done[0]).isEqualTo(turns);
+        PartitionLocks.Turn last = queues.tryEnter(all);
+        assertThat(last).as("nothing stays locked").isNotNull();
+        last.end();
     }
 
     private void step(Random random, List<Runnable> ends) {
