@@ -12,8 +12,10 @@ import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
@@ -29,11 +31,19 @@ public final class RepairServer {
     /// A session is dropped after this many request timeouts without a request.
     private static final int IDLE_TIMEOUTS = 2;
 
+    /// A new tree for each session would fill the old generation and cause a full collection every minute of repair.
+    private static final int SPARE_TREES_MAX = 4;
+
     /// An open session; guarded by the server.
     private static final class Slot {
+        final RowTree tree;
         @Nullable ReplicaSession session; // null during OPEN
         boolean isBusy = true;
         long usedAtNanos;
+
+        Slot(RowTree tree) {
+            this.tree = tree;
+        }
     }
 
     private final RepairEnvironment environment;
@@ -41,6 +51,7 @@ public final class RepairServer {
     private final Throttle automaticThrottle;
     private final Semaphore remoteRequests = new Semaphore(2 * SESSIONS_MAX);
     private final Map<Long, Slot> slots = new HashMap<>(); // guarded by this
+    private final Queue<RowTree> spareTrees = new ArrayDeque<>(); // guarded by this
     private final Map<UUID, Long> servedAtNanos = new ConcurrentHashMap<>(); // by table
     private boolean isExpiryScheduled; // guarded by this
     private volatile boolean isClosed;
@@ -139,11 +150,11 @@ public final class RepairServer {
                 return Wire.buffer(out);
             }
             Slot slot = operation == Wire.OPEN ? open(id) : take(id);
-            boolean isOver = true;
+            boolean hasFailed = true;
             try {
                 ReplicaSession session = slot.session;
                 if (session == null) {
-                    session = new ReplicaSession(this, id, in);
+                    session = new ReplicaSession(this, id, slot.tree, in);
                     slot.session = session;
                 }
                 if (isRemote && operation == Wire.SCAN) {
@@ -154,9 +165,12 @@ public final class RepairServer {
                             session.table().name().id(), environment.nanoTime().getAsLong());
                 }
                 dispatch(session, operation, in, deadlineNanos, out);
-                isOver = operation == Wire.COMMIT;
+                hasFailed = false;
             } finally {
-                release(id, slot, isOver);
+                release(id, slot, hasFailed);
+            }
+            if (operation == Wire.COMMIT) {
+                close(id);
             }
             return Wire.buffer(out);
         } catch (IOException | RuntimeException e) {
@@ -204,7 +218,8 @@ public final class RepairServer {
                     "it is busy with %d repair sessions, the limit is %d"
                             .formatted(slots.size(), SESSIONS_MAX));
         }
-        Slot slot = new Slot();
+        RowTree spare = spareTrees.poll();
+        Slot slot = new Slot(spare == null ? new RowTree() : spare);
         slots.put(id, slot);
         scheduleExpiry();
         return slot;
@@ -224,16 +239,22 @@ public final class RepairServer {
                 Reason.UNREACHABLE, "it has restarted, or the repair session has expired");
     }
 
-    private synchronized void release(long id, Slot slot, boolean isOver) {
+    private synchronized void release(long id, Slot slot, boolean hasFailed) {
         slot.isBusy = false;
         slot.usedAtNanos = environment.nanoTime().getAsLong();
-        if (isOver) {
+        if (hasFailed) {
             slots.remove(id, slot);
         }
     }
 
+    /// Ends a session at its coordinator's request. Only this recycles a tree: a local coordinator may still be reading that
+    /// of an expired session, and a busy session is still scanning.
     private synchronized void close(long id) {
-        slots.remove(id);
+        Slot slot = slots.remove(id);
+        if (slot != null && !slot.isBusy && spareTrees.size() < SPARE_TREES_MAX) {
+            slot.tree.clear();
+            spareTrees.add(slot.tree);
+        }
     }
 
     private synchronized void scheduleExpiry() {
@@ -248,6 +269,9 @@ public final class RepairServer {
         slots.values()
                 .removeIf(slot ->
                         !slot.isBusy && now - slot.usedAtNanos > IDLE_TIMEOUTS * timeoutNanos());
+        if (slots.isEmpty()) {
+            spareTrees.clear();
+        }
         isExpiryScheduled = false;
         scheduleExpiry();
     }

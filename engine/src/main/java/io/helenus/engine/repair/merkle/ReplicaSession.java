@@ -40,13 +40,17 @@ final class ReplicaSession {
     private final TableStore table;
     private final List<ReplicatedRange> ranges = new ArrayList<>();
     private final TableVerification.Mark mark;
-    private final RowTree tree = new RowTree();
+    private final RowTree tree;
     private final boolean isFull;
     private final boolean excludesCold;
 
     /// Reads an `OPEN` request, flushes if it asks for that, and takes the mark.
-    ReplicaSession(RepairServer server, long id, ByteBuffer in) throws ReplicaSyncException {
+    ///
+    /// @param tree empty
+    ReplicaSession(RepairServer server, long id, RowTree tree, ByteBuffer in)
+            throws ReplicaSyncException {
         this.server = server;
+        this.tree = tree;
         environment = server.environment();
         this.id = id;
         UUID tableId = Wire.uuid(in);
