@@ -26,6 +26,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -61,6 +62,9 @@ final class BulkLoadClusterTest {
 
     /// Enough for the requests before the first file, too little for a file.
     private static final int GATE_BYTES = 1_000;
+
+    /// Hundreds of writes at `ALL` must succeed, and on a busy machine this JVM can pause for two seconds.
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(4);
 
     @TempDir private static Path directory;
 
@@ -339,7 +343,8 @@ final class BulkLoadClusterTest {
                 "bulk",
                 directory.resolve("node" + index),
                 addresses.get(index),
-                List.of(addresses.getFirst()));
+                List.of(addresses.getFirst()),
+                GossipingNode.Extras.NONE.withWriteTimeout(WRITE_TIMEOUT));
     }
 
     private void awaitAllLive() throws InterruptedException {

@@ -52,15 +52,8 @@ final class GossipingNode implements AutoCloseable {
     private static final long MILLI = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int WAIT_SECONDS = 120;
 
-    /// Who moves rows waits for writes that were begun before, as long as one may take.
-    private static final RequestTimeouts TIMEOUTS =
-            new RequestTimeouts(
-                    Duration.ofSeconds(5),
-                    Duration.ofSeconds(10),
-                    Duration.ofSeconds(1),
-                    Duration.ofSeconds(1),
-                    Duration.ofMillis(200),
-                    Duration.ofMinutes(1));
+    /// Short, because a topology change waits that long for earlier writes.
+    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
 
     final BlockingQueue<String> news = new LinkedBlockingQueue<>();
     private final Node node;
@@ -96,15 +89,28 @@ final class GossipingNode implements AutoCloseable {
     static GossipingNode start(
             String cluster, Path directory, Endpoint address, List<Endpoint> seeds, Clock clock)
             throws IOException {
-        Extras none = new Extras("rack1", SeedNames.NONE, null);
         return new GossipingNode(
-                Node.start(options(cluster, directory, address, seeds, none), clock));
+                Node.start(options(cluster, directory, address, seeds, Extras.NONE), clock));
     }
 
     /// Settings that few tests need.
     ///
     /// @param nativeAddress null for no CQL port
-    record Extras(String rack, SeedNames seedNames, @Nullable InetSocketAddress nativeAddress) {}
+    record Extras(
+            String rack,
+            SeedNames seedNames,
+            @Nullable InetSocketAddress nativeAddress,
+            Duration writeTimeout) {
+        static final Extras NONE = new Extras("rack1", SeedNames.NONE, null);
+
+        Extras(String rack, SeedNames seedNames, @Nullable InetSocketAddress nativeAddress) {
+            this(rack, seedNames, nativeAddress, WRITE_TIMEOUT);
+        }
+
+        Extras withWriteTimeout(Duration timeout) {
+            return new Extras(rack, seedNames, nativeAddress, timeout);
+        }
+    }
 
     static GossipingNode start(
             String cluster, Path directory, Endpoint address, List<Endpoint> seeds, Extras extras)
@@ -120,10 +126,9 @@ final class GossipingNode implements AutoCloseable {
     static GossipingNode start(
             String cluster, Path directory, Endpoint address, List<Endpoint> seeds, Joining joining)
             throws IOException {
-        Extras none = new Extras("rack1", SeedNames.NONE, null);
         return new GossipingNode(
                 Node.start(
-                        options(cluster, directory, address, seeds, none, joining),
+                        options(cluster, directory, address, seeds, Extras.NONE, joining),
                         Clock.systemUTC()));
     }
 
@@ -191,9 +196,19 @@ final class GossipingNode implements AutoCloseable {
                         0,
                         "SimpleSnitch",
                         HintsOptions.defaults(Path.of("hints")),
-                        TIMEOUTS,
+                        timeouts(extras.writeTimeout()),
                         joining.membership(),
                         joining.repair()));
+    }
+
+    private static RequestTimeouts timeouts(Duration write) {
+        return new RequestTimeouts(
+                Duration.ofSeconds(5),
+                Duration.ofSeconds(10),
+                write,
+                write,
+                Duration.ofMillis(200),
+                Duration.ofMinutes(1));
     }
 
     /// Twenty times a second.
