@@ -431,6 +431,9 @@ final class NodeInternode implements Internode, AutoCloseable {
             service.join(null);
             agreed.join(contacts(found));
             service.joined(agreed.service().state().clusterId());
+            // Otherwise all peers count as down until the next tick, which may follow the first
+            // request.
+            service.exchangeWith(found.answered());
             agreed.enter(new JoiningGossip(found));
         } else {
             agreed.create();

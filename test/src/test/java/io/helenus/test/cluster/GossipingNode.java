@@ -55,6 +55,8 @@ final class GossipingNode implements AutoCloseable {
     /// Short, because a topology change waits that long for earlier writes.
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(1);
 
+    private static final Duration GOSSIP_INTERVAL = Duration.ofMillis(50);
+
     final BlockingQueue<String> news = new LinkedBlockingQueue<>();
     private final Node node;
 
@@ -100,15 +102,20 @@ final class GossipingNode implements AutoCloseable {
             String rack,
             SeedNames seedNames,
             @Nullable InetSocketAddress nativeAddress,
-            Duration writeTimeout) {
+            Duration writeTimeout,
+            Duration gossipInterval) {
         static final Extras NONE = new Extras("rack1", SeedNames.NONE, null);
 
         Extras(String rack, SeedNames seedNames, @Nullable InetSocketAddress nativeAddress) {
-            this(rack, seedNames, nativeAddress, WRITE_TIMEOUT);
+            this(rack, seedNames, nativeAddress, WRITE_TIMEOUT, GOSSIP_INTERVAL);
         }
 
         Extras withWriteTimeout(Duration timeout) {
-            return new Extras(rack, seedNames, nativeAddress, timeout);
+            return new Extras(rack, seedNames, nativeAddress, timeout, gossipInterval);
+        }
+
+        Extras withGossipInterval(Duration interval) {
+            return new Extras(rack, seedNames, nativeAddress, writeTimeout, interval);
         }
     }
 
@@ -178,7 +185,7 @@ final class GossipingNode implements AutoCloseable {
                 new ClusterOptions(
                         seeds,
                         extras.seedNames(),
-                        gossip(3_000 * MILLI),
+                        gossip(extras.gossipInterval(), 3_000 * MILLI),
                         MessagingOptions.of(32 << 20),
                         new AgreementSettings(
                                 3_000 * MILLI,
@@ -215,15 +222,19 @@ final class GossipingNode implements AutoCloseable {
     ///
     /// @param discoveryNanos for which seeds are asked at the start
     static GossipSettings gossip(long discoveryNanos) {
+        return gossip(GOSSIP_INTERVAL, discoveryNanos);
+    }
+
+    private static GossipSettings gossip(Duration interval, long discoveryNanos) {
         GossipSettings standard = GossipSettings.DEFAULT;
         return new GossipSettings(
-                50 * MILLI,
+                interval.toNanos(),
                 standard.digestsMax(),
                 standard.deltaBytesMax(),
                 standard.nodesMax(),
                 200 * MILLI,
                 standard.quarantineNanos(),
-                discoveryNanos,
+                Math.max(discoveryNanos, interval.toNanos()),
                 standard.generationAheadSecondsMax(),
                 standard.clockSkewMicrosMax(),
                 // Convicts after about 2 s. The local pause must be shorter than that, or a stall

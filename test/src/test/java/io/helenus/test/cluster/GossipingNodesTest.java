@@ -11,6 +11,7 @@ import io.helenus.gossip.exchange.StateKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -63,6 +64,29 @@ final class GossipingNodesTest {
                 a.awaitNews("up " + second);
                 b.awaitNews("up " + first);
             }
+        }
+    }
+
+    /// The first gossip round comes much later than a schema change waits for a majority.
+    @Test
+    void aNewNodeAcceptsASchemaChangeAtOnce() throws Exception {
+        var extras = GossipingNode.Extras.NONE.withGossipInterval(Duration.ofSeconds(5));
+        Endpoint third = GossipingNode.free("127.0.0.3");
+        List<Endpoint> seeds = List.of(first);
+        try (var _ =
+                        GossipingNode.start(
+                                CLUSTER, directory.resolve("1"), first, List.of(), extras);
+                var _ =
+                        GossipingNode.start(
+                                CLUSTER, directory.resolve("2"), second, seeds, extras);
+                var c =
+                        GossipingNode.start(
+                                CLUSTER, directory.resolve("3"), third, seeds, extras)) {
+            c.execute(
+                    "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy',"
+                            + " 'replication_factor': 2}");
+            c.awaitLive(first);
+            c.awaitLive(second);
         }
     }
 
