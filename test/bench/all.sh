@@ -20,7 +20,7 @@ cd "${BASH_SOURCE[0]%/*}/../.."
 tables='
 single              30  compare.sh --rounds 1 --rows 1000000 --only write,read,scan,tail,timeseries,latest20,counter,lwt,uncached --warmup 10 --max-warmup 50 --seconds 12 --flushes 1 --tail-seconds 90 --peer PEER --results RESULTS
 large               15  compare.sh --rounds 1 --only read,scan,timeseries,latest20 --rows 6000000 --heap 1G --profiles default --warmup 10 --seconds 20 --peer PEER --results RESULTS
-tls                  6  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
+tls                  8  tls.sh --warmup 10 --seconds 15 --peer PEER --results RESULTS
 replicated          15  replicated.sh --warmup 10 --max-warmup 60 --seconds 10 --peer PEER --results RESULTS
 transactions         8  transactions.sh --peer PEER --results RESULTS
 first-minute         3  first-minute.sh --results RESULTS
@@ -28,15 +28,16 @@ projection           2  projection.py --rounds 15
 growth-rows         20  growth/rows.sh --results RESULTS
 growth-nodes        13  growth/nodes.sh --max-warmup 40 --seconds 10 --results RESULTS
 neighbours           4  neighbours.sh
-authentication       4  authentication.sh --rounds 6
-indexes             15  indexes.sh --peer PEER
-vectors             25  vectors.sh --peer PEER
+authentication       8  authentication.sh --rounds 6
+indexes             19  indexes.sh --peer PEER
+vectors             10  vectors.sh --vectors 50000 --peer PEER
 views                2  cluster-views.sh --rows 150000
-feed-writes          4  change-feed-writes.sh
-feed-writes-three    5  change-feed-writes.sh --nodes 3 --writes 500000
-aggregates          15  aggregates.sh --peer PEER
+feed-writes          5  change-feed-writes.sh
+feed-writes-three    6  change-feed-writes.sh --nodes 3 --writes 500000
+aggregates           6  aggregates.sh --rows 4000000 --peer PEER
 feed-reads           2  change-feed-reads.py
 feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000
+feed-reads-nine      4  change-feed-reads.py --nodes 9 --replicas 3 --rows 9000 --rounds 6 --polls 200
 compaction           6  compaction.sh --rounds 1 --rows 1000000 --peer PEER
 bulk-replicas        6  bulk-replicas.py
 repair-bootstrap    14  repair-bootstrap.sh PEER
@@ -47,10 +48,10 @@ start                1  ../../.ci/measure-start 2
 parser               2  jmh.sh Pars
 ten-million          3  ten-million.sh
 bulk-import          4  bulk-twenty-million.sh
-cassandra-sstables   8  cassandra-sstables.sh --replicas 2,1 --peer PEER
+cassandra-sstables   8  cassandra-sstables.sh --rows 5000000 --replicas 2,1 --peer PEER
 bulk-writer          2  bulk.sh --peer PEER
-replay               5  replay.sh
-alone               20  alone.sh
+replay               4  replay.sh --rounds 1
+alone               10  alone.sh --wide 0 --protocol 0
 '
 
 results=$PWD/target/bench peer=${HELENUS_PEER:-$PWD/test/bench/peer} options=() chosen=()
