@@ -37,7 +37,7 @@ feed-writes-three    6  change-feed-writes.sh --nodes 3 --writes 500000
 aggregates           6  aggregates.sh --rows 4000000 --peer PEER
 feed-reads           2  change-feed-reads.py
 feed-reads-three     4  change-feed-reads.py --nodes 3 --replicas 2 --rows 500000
-feed-reads-nine      4  change-feed-reads.py --nodes 9 --replicas 3 --rows 9000 --rounds 6 --polls 200
+feed-reads-nine      2  change-feed-reads.py --nodes 9 --replicas 3 --rows 9000 --rounds 6 --polls 200
 compaction           6  compaction.sh --rounds 1 --rows 1000000 --peer PEER
 bulk-replicas        6  bulk-replicas.py
 repair-bootstrap    14  repair-bootstrap.sh PEER
@@ -48,10 +48,10 @@ start                1  ../../.ci/measure-start 2
 parser               2  jmh.sh Pars
 ten-million          3  ten-million.sh
 bulk-import          4  bulk-twenty-million.sh
-cassandra-sstables   8  cassandra-sstables.sh --rows 5000000 --replicas 2,1 --peer PEER
+cassandra-sstables   5  cassandra-sstables.sh --rows 5000000 --replicas 2,1 --peer PEER
 bulk-writer          2  bulk.sh --peer PEER
 replay               4  replay.sh --rounds 1
-alone               10  alone.sh --wide 0 --protocol 0
+alone               12  alone.sh --wide 0 --protocol 0
 '
 
 results=$PWD/target/bench peer=${HELENUS_PEER:-$PWD/test/bench/peer} options=() chosen=()
