@@ -72,6 +72,7 @@ final class BulkLoadClusterTest {
     private final List<GossipingNode> nodes = new ArrayList<>();
     private Path csv = Path.of("");
     private Path sstables = Path.of("");
+    private int snapshotCount;
 
     @BeforeAll
     void startCluster() throws Exception {
@@ -210,20 +211,8 @@ final class BulkLoadClusterTest {
             write("UPDATE %s.n SET n = n + %d WHERE k = %d", from, k + 1, k);
         }
         for (String name : List.of("t", "n")) {
-            var _ = admin(first()).post("/v1/flush", Json.object().put("keyspace", from));
             Path snapshot = Files.createDirectory(directory.resolve(from + name));
-            var _ =
-                    admin(first())
-                            .post(
-                                    "/v1/snapshots",
-                                    Json.object()
-                                            .put("tag", from + name)
-                                            .putTexts("tables", List.of(from + "." + name)));
-            for (Path file :
-                    files(
-                            tableDirectory(0, from, name)
-                                    .resolve("snapshots")
-                                    .resolve(from + name))) {
+            for (Path file : snapshotFiles(0, from, name)) {
                 Files.copy(file, snapshot.resolve(file.getFileName()));
             }
             String[] load = {
@@ -480,9 +469,8 @@ final class BulkLoadClusterTest {
 
     /// The keys in the node's SSTables of table `t`.
     private Set<Integer> stored(int index, String keyspace) throws IOException {
-        var _ = admin(nodes.get(index)).post("/v1/flush", Json.object().put("keyspace", keyspace));
         Set<Integer> keys = new TreeSet<>();
-        for (Path file : files(tableDirectory(index, keyspace, "t"))) {
+        for (Path file : snapshotFiles(index, keyspace, "t")) {
             try (SSTableReader reader =
                             SSTableReader.open(
                                     new ChannelFiles(),
@@ -497,6 +485,15 @@ final class BulkLoadClusterTest {
             }
         }
         return keys;
+    }
+
+    /// Flushes the table and takes a snapshot, whose SSTables a compaction does not delete.
+    private List<Path> snapshotFiles(int index, String keyspace, String table) throws IOException {
+        String tag = "snapshot" + snapshotCount++;
+        Json.Members request =
+                Json.object().put("tag", tag).putTexts("tables", List.of(keyspace + "." + table));
+        var _ = admin(nodes.get(index)).post("/v1/snapshots", request);
+        return files(tableDirectory(index, keyspace, table).resolve("snapshots").resolve(tag));
     }
 
     private static Path tableDirectory(int index, String keyspace, String table)
