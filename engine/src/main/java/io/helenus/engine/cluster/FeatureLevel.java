@@ -20,14 +20,19 @@ public final class FeatureLevel {
     /// Every node supports internode version 6, change feeds, transactions and siblings.
     public static final int FIVE = 5;
 
+    /// Every node supports internode version 7, table incarnations and restores that all nodes run.
+    public static final int SIX = 6;
+
     /// The highest level that this release supports.
-    public static final int CURRENT = FIVE;
+    public static final int CURRENT = SIX;
 
     private FeatureLevel() {}
 
     /// The oldest [MessagingVersion] that a node of a cluster at this level may have.
     public static int messagingVersion(int level) {
-        if (level >= FIVE) {
+        if (level >= SIX) {
+            return MessagingVersion.V7;
+        } else if (level >= FIVE) {
             return MessagingVersion.V6;
         } else if (level >= FOUR) {
             return MessagingVersion.V5;

@@ -18,11 +18,14 @@ public final class MessagingVersion {
     /// Adds the verbs of change feeds, transactions and siblings.
     public static final int V6 = 6;
 
+    /// Adds the messages of feature level 6.
+    public static final int V7 = 7;
+
     /// The oldest version that this release supports.
     public static final int OLDEST = V2;
 
     /// The newest version that this release supports.
-    public static final int CURRENT = V6;
+    public static final int CURRENT = V7;
 
     private MessagingVersion() {}
 

@@ -63,7 +63,8 @@ final class EarlierLevelMetadataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.TWO, FeatureLevel.THREE, FeatureLevel.FOUR})
+    @ValueSource(
+            ints = {FeatureLevel.TWO, FeatureLevel.THREE, FeatureLevel.FOUR, FeatureLevel.FIVE})
     void itIsWrittenAsTheGoldenFile(int level) throws IOException {
         ClusterState state = snapshot(level);
         try (MetadataLog log = MetadataLog.open(new NioMetadataFiles(directory), new Random(1))) {
@@ -89,7 +90,8 @@ final class EarlierLevelMetadataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.TWO, FeatureLevel.THREE, FeatureLevel.FOUR})
+    @ValueSource(
+            ints = {FeatureLevel.TWO, FeatureLevel.THREE, FeatureLevel.FOUR, FeatureLevel.FIVE})
     void aNodeStartsFromTheGoldenFile(int level) throws IOException {
         Path node = Files.createDirectory(directory.resolve("1"));
         Files.write(node.resolve(MetadataLog.NAME), GoldenFile.read(golden(level)));

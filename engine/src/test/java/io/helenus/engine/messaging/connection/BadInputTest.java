@@ -243,7 +243,7 @@ final class BadInputTest {
     @Test
     void versionsOfMessagesWithoutACommonOne() throws IOException {
         byte[] greeting = bytes(Handshake.encode(greeting(Lane.SMALL)));
-        greeting[2] = 7;
+        greeting[2] = 8;
         greeting[3] = 9;
         int end = greeting.length - Integer.BYTES;
         ByteBuffer.wrap(greeting).putInt(end, Frame.crc(ByteBuffer.wrap(greeting, 0, end)));
@@ -253,7 +253,7 @@ final class BadInputTest {
             Reply reply = reply(untilClosed(socket));
             assertThat(reply.status()).isEqualTo(Status.NO_COMMON_VERSION);
             assertThat(reply.reason())
-                    .isEqualTo("it supports internode versions 7 to 9, this node 2 to 6");
+                    .isEqualTo("it supports internode versions 8 to 9, this node 2 to 7");
         }
     }
 

@@ -44,7 +44,7 @@ final class HandshakeTest {
                 .isEqualTo(
                         "0028" // what follows
                                 + "02" // oldest
-                                + "06" // newest
+                                + "07" // newest
                                 + "02" // large
                                 + "0201" // connection 513
                                 + "01" // compressed
@@ -118,8 +118,8 @@ final class HandshakeTest {
 
     @Test
     void otherVersionsAreNamed() {
-        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {7, 8})))
-                .isEqualTo("it supports internode versions 7 to 8, this node 2 to 6");
+        assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {8, 9})))
+                .isEqualTo("it supports internode versions 8 to 9, this node 2 to 7");
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 0}))).isNotNull();
         assertThat(Handshake.versionMismatch(ByteBuffer.wrap(new byte[] {0, 9}))).isNull();
     }
