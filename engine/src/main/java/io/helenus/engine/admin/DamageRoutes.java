@@ -61,17 +61,14 @@ final class DamageRoutes {
         for (MissingRanges.Entry entry : missing.entries()) {
             found.add(
                     Json.object()
-                            .put(
-                                    "file",
-                                    table.directory()
-                                            .resolve(entry.generation() + ".sst")
-                                            .toString())
+                            .put("file", table.directory().resolve(entry.fileName()).toString())
                             .put("keyspace", table.name().keyspace())
                             .put("table", table.name().table())
                             .put("bytes", 0)
                             .put(
                                     "damage",
-                                    "discarded; its token range has not been streamed from other replicas yet"));
+                                    (entry.generation() < 0 ? entry.cause() : "discarded")
+                                            + "; its token range has not been streamed from other replicas yet"));
         }
     }
 

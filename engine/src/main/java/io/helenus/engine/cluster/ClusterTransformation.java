@@ -3,6 +3,7 @@ package io.helenus.engine.cluster;
 import io.helenus.engine.auth.RoleChange;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.TombstoneGc;
 import io.helenus.gossip.Endpoint;
@@ -27,6 +28,15 @@ public sealed interface ClusterTransformation {
         /// only if they differ from their defaults.
         @Override
         public int requiredFeatureLevel() {
+            TableRestore restore =
+                    switch (change) {
+                        case SchemaTransformation.CreateTable create -> create.table().restore();
+                        case SchemaTransformation.UpdateRestore update -> update.restore();
+                        default -> null;
+                    };
+            if (restore != null && restore.parallel() != null) {
+                return FeatureLevel.SIX;
+            }
             TableOptions options =
                     switch (change) {
                         case SchemaTransformation.CreateTable create -> create.table().options();
@@ -38,10 +48,7 @@ public sealed interface ClusterTransformation {
                     || options.conflictResolution() != ConflictResolution.TIMESTAMP) {
                 return FeatureLevel.FIVE;
             }
-            if (options.coldStorage().isSet()
-                    || change instanceof SchemaTransformation.UpdateRestore
-                    || change instanceof SchemaTransformation.CreateTable(var table)
-                            && table.restore() != null) {
+            if (options.coldStorage().isSet() || restore != null) {
                 return FeatureLevel.FOUR;
             }
             return options.tombstoneGc() == TombstoneGc.REPAIR && !options.rateLimit().isSet()

@@ -33,6 +33,18 @@ public final class Keyring {
         return new Keyring(keys, current, advice);
     }
 
+    /// These keys and more, which only decrypt.
+    ///
+    /// @param source where they came from, for messages
+    public Keyring withKeys(List<byte[]> raw, String source) {
+        Map<String, MasterKey> all = new LinkedHashMap<>(keys);
+        for (byte[] bytes : raw) {
+            MasterKey key = new MasterKey(bytes, source);
+            all.putIfAbsent(key.id(), key);
+        }
+        return new Keyring(all, current, advice);
+    }
+
     /// The key of new files; null if they are not encrypted.
     public @Nullable MasterKey current() {
         return current;

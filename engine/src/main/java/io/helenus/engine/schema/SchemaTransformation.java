@@ -233,7 +233,7 @@ public sealed interface SchemaTransformation
         }
     }
 
-    /// Records the progress or the end of the `RESTORE TABLE` that created a table.
+    /// Records the progress or the end of a restore, or the start of one into an existing table.
     record UpdateRestore(String keyspace, String table, TableRestore restore)
             implements SchemaTransformation {
         @Override
@@ -244,7 +244,10 @@ public sealed interface SchemaTransformation
         @Override
         public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
             TableSchema old = existingTable(before, table, this);
-            require(old.isIncomplete(), this, "the table is not being restored");
+            require(
+                    old.isIncomplete() || restore.parallel() != null,
+                    this,
+                    "the table is not being restored");
             return existing(before, this).withTable(old.toBuilder().restore(restore).build());
         }
     }

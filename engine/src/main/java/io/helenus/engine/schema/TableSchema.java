@@ -338,19 +338,24 @@ public final class TableSchema {
         return changeLog;
     }
 
-    /// The state of the `RESTORE TABLE` that created it; null for any other table.
+    /// The state of the latest restore into it; null if there was none.
     public @Nullable TableRestore restore() {
         return restore;
     }
 
     /// Whether its restore is running or has failed, so that it has only some of its rows.
     public boolean isIncomplete() {
-        return restore != null && restore.status() != TableRestore.Status.COMPLETED;
+        return restore != null && restore.blocksStatements();
+    }
+
+    /// Whether a restore is running, which may be a merge that leaves the table in service.
+    public boolean isBeingRestored() {
+        return restore != null && restore.status() == TableRestore.Status.RUNNING;
     }
 
     /// @throws CqlException if it [#isIncomplete]
     public void requireComplete() {
-        if (restore != null && restore.status() == TableRestore.Status.RUNNING) {
+        if (isIncomplete() && isBeingRestored()) {
             throw CqlException.invalid(
                     "Table %s is still being restored; system_views.restores shows the progress"
                             .formatted(this));

@@ -37,7 +37,9 @@ public final class TableCompactions {
                 params.isEnabled(),
                 tombstones(params),
                 // A restore writes old tombstones before the rows that they delete.
-                table.isIncomplete() ? Integer.MAX_VALUE : table.options().gcGraceSeconds(),
+                table.isIncomplete() || table.isBeingRestored()
+                        ? Integer.MAX_VALUE
+                        : table.options().gcGraceSeconds(),
                 false, // the option selects tombstone_gc mode repair: see
                 // TableOptions.purgesAfterRepair
                 overlapping == null

@@ -667,6 +667,16 @@ public final class TableStore {
         return missing;
     }
 
+    /// Fails reads of an entry's tokens, durably, until they have been streamed from other replicas.
+    public void markMissing(MissingRanges.Entry entry) throws IOException {
+        changeMissing(entries -> {
+            if (!entries.contains(entry)) {
+                entries.add(entry);
+            }
+        });
+        engine.healer().onDamage();
+    }
+
     /// Serves missing ranges again, durably.
     public void restoreRanges(Collection<MissingRanges.Entry> restored) throws IOException {
         changeMissing(entries -> entries.removeAll(restored));

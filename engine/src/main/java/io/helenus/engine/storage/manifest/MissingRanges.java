@@ -34,8 +34,23 @@ public record MissingRanges(Path directory, List<Entry> entries) {
 
     /// The tokens of one SSTable, both inclusive.
     ///
-    /// @param generation 0 if it is unknown
+    /// @param generation 0 if it is unknown; negative if the entry is of a restore
     public record Entry(long generation, long firstToken, long lastToken) {
+        /// The whole table, on a node that has missed the restore that completed at a schema epoch.
+        public static Entry ofRestore(long schemaEpoch) {
+            return new Entry(-schemaEpoch, Long.MIN_VALUE, Long.MAX_VALUE);
+        }
+
+        public String fileName() {
+            return generation <= 0 ? FILE_NAME : generation + ".sst";
+        }
+
+        public String cause() {
+            return generation < 0
+                    ? "this node has missed a restore of the table"
+                    : "the file was discarded";
+        }
+
         public static Entry of(ManifestFile file) {
             return new Entry(
                     file.generation(),
@@ -52,11 +67,11 @@ public record MissingRanges(Path directory, List<Entry> entries) {
     public void requirePresent(long first, long last) {
         for (Entry entry : entries) {
             if (first <= entry.lastToken() && last >= entry.firstToken()) {
-                String name = entry.generation() == 0 ? FILE_NAME : entry.generation() + ".sst";
                 throw new CorruptSSTableException(
-                        directory.resolve(name),
+                        directory.resolve(entry.fileName()),
                         0,
-                        "the file was discarded, and its token range has not been streamed from other replicas yet");
+                        entry.cause()
+                                + ", and its token range has not been streamed from other replicas yet");
             }
         }
     }
