@@ -65,6 +65,9 @@ public enum Verb {
     CHANGE_STATE(97, false, Duration.ofSeconds(10)),
     /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.archive].
     ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
+    /// Since version 7: compare the marker of a directory, and unwrap a file's key; see [io.helenus.engine.location].
+    LOCATION_MARKER(141, false, Duration.ofSeconds(5)),
+    UNWRAP_KEY(142, false, Duration.ofSeconds(10)),
     /// Since version 6: wait for hint and batchlog replay; see [io.helenus.engine.activation].
     DRAIN_WRITES(105, false, Duration.ofSeconds(20)),
 
