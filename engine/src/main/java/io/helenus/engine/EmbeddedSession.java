@@ -13,19 +13,24 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Executes CQL in this process. A call waits for its result, so it must not come from an event loop.
 /// One thread at a time; make as many sessions as there are threads.
 public final class EmbeddedSession {
     private static final int PROTOCOL_VERSION = 5;
+    private static final long CLOSE_CHECK_MILLIS = 100;
 
     private final RequestHandler handler;
     private final ClientState client;
+    private final BooleanSupplier isNodeClosed;
     private final Request request = new Request();
     private final ByteWriter body = new ByteWriter(1024);
 
-    EmbeddedSession(RequestHandler handler, ClientState client) {
+    EmbeddedSession(RequestHandler handler, ClientState client, BooleanSupplier isNodeClosed) {
+        this.isNodeClosed = isNodeClosed;
         this.handler = handler;
         this.client = client;
     }
@@ -109,7 +114,7 @@ public final class EmbeddedSession {
         byte[] result =
                 switch (outcome) {
                     case DONE -> body.toArray();
-                    case LATER -> waiting.await();
+                    case LATER -> waiting.await(isNodeClosed);
                     case NEEDS_IO, ASKED ->
                             throw new IllegalStateException(
                                     "A request was deferred for I/O on a thread that may block");
@@ -144,9 +149,15 @@ public final class EmbeddedSession {
             done.countDown();
         }
 
-        byte[] await() {
+        /// A closed node has no threads or timers that could complete the request.
+        byte[] await(BooleanSupplier isNodeClosed) {
             try {
-                done.await();
+                while (!done.await(CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
+                    if (isNodeClosed.getAsBoolean() && done.getCount() > 0) {
+                        throw new IllegalStateException(
+                                "The node was closed before the statement completed; it may have been applied");
+                    }
+                }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("Interrupted while waiting for a result", e);

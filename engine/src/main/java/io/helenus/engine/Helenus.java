@@ -60,6 +60,7 @@ public final class Helenus implements AutoCloseable {
     private static final int MESSAGES_SHARE = 12;
 
     private final Node node;
+    private volatile boolean isClosed;
 
     private Helenus(Node node) {
         this.node = node;
@@ -294,7 +295,8 @@ public final class Helenus implements AutoCloseable {
 
     /// Executes statements in this process. A session has a current keyspace of its own.
     public EmbeddedSession session() {
-        return new EmbeddedSession(node.requests(), ClientState.internal("embedded"));
+        return new EmbeddedSession(
+                node.requests(), ClientState.internal("embedded"), () -> isClosed);
     }
 
     /// The requests of the native protocol without its frames.
@@ -326,5 +328,6 @@ public final class Helenus implements AutoCloseable {
     @Override
     public void close() {
         node.close();
+        isClosed = true;
     }
 }

@@ -198,7 +198,7 @@ class PowerLossNodeTest {
         }
 
         private EmbeddedSession session(Node node) {
-            return new EmbeddedSession(node.requests(), new ClientState("test"));
+            return new EmbeddedSession(node.requests(), new ClientState("test"), () -> false);
         }
 
         /// @return operations of the disk up to the end

@@ -8,6 +8,6 @@ public final class TestSessions {
     private TestSessions() {}
 
     public static EmbeddedSession of(Node node) {
-        return new EmbeddedSession(node.requests(), new ClientState("test"));
+        return new EmbeddedSession(node.requests(), new ClientState("test"), () -> false);
     }
 }

@@ -100,7 +100,7 @@ public final class Coordinator {
     public Coordinator(StorageEngine storage, CoordinatorEnvironment environment) {
         this.storage = storage;
         this.environment = environment;
-        queues = new PartitionLocks(environment.queued());
+        queues = environment.newLocks(environment.timeouts().write());
         failures = new ClientErrors(environment.self());
         counterClock = new CounterClock(environment.hostId(), environment.wallMicros());
         environment.clock().track(counterClock);
@@ -111,7 +111,7 @@ public final class Coordinator {
                 new PartitionRateLimiter(
                         replicas::others, environment.nanoTime(), environment.timer());
         ReplicaReader ranges = new ReplicaReader(storage, environment.readers());
-        followed = new BaseTableWriter(storage, environment.queued(), environment.wallMicros());
+        followed = new BaseTableWriter(storage, environment);
         ReplicaAdmission admission =
                 new ReplicaAdmission(
                         storage, environment.epochs(), environment.nanoTime(), environment.timer());
@@ -158,7 +158,7 @@ public final class Coordinator {
                 new PaxosAcceptor(
                         storage,
                         ranges,
-                        environment.queued(),
+                        environment.newLocks(environment.timeouts().conditional()),
                         environment.readers(),
                         environment.clock(),
                         new RegisterWatchList(environment.nanoTime()));
@@ -197,7 +197,7 @@ public final class Coordinator {
     private CounterLeader newCounterLeader() {
         // Counter tables have no LWTs, so a slow LWT need not hold up increments that share its
         // lock stripe.
-        PartitionLocks counterLocks = new PartitionLocks(environment.queued());
+        PartitionLocks counterLocks = environment.newLocks(environment.timeouts().counterWrite());
         return new CounterLeader(
                 this::newReads, this::readFailed, counterLocks, counterClock, environment.queued());
     }

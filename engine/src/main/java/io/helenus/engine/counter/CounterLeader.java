@@ -88,7 +88,11 @@ public final class CounterLeader {
         Turn turn = queues.tryEnter(tokens);
         if (turn == null) {
             WriteBatch copy = increments.copy();
-            queues.enter(turnCome -> addLater(copy, shards, turnCome, end), tokens);
+            queues.enter(
+                    turnCome -> addLater(copy, shards, turnCome, end),
+                    end::isExpired,
+                    end::failed,
+                    tokens);
             return false;
         }
         boolean isDone = true;

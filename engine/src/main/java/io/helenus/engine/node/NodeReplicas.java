@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.error.Callbacks;
@@ -73,6 +74,12 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     @Override
     public long epoch() {
         return cluster.epoch();
+    }
+
+    @Override
+    public int featureLevel() {
+        ClusterState state = cluster.current();
+        return state == null ? FeatureLevel.INITIAL : state.featureLevel();
     }
 
     @Override

@@ -52,12 +52,12 @@ public final class PaxosAcceptor {
     private final Queue<Desk> idle = new ConcurrentLinkedQueue<>();
 
     /// @param ranges reads the rows that are wanted with a promise
-    /// @param queued runs what had to wait for its turn
+    /// @param locks for this acceptor alone
     /// @param readers run what has to wait for a disk
     public PaxosAcceptor(
             StorageEngine storage,
             ReplicaReader ranges,
-            Executor queued,
+            PartitionLocks locks,
             Executor readers,
             ClockGuard clock,
             RegisterWatchList watchList) {
@@ -67,7 +67,7 @@ public final class PaxosAcceptor {
         this.readers = readers;
         this.clock = clock;
         limit = new PromiseLimit(clock);
-        turns = new PartitionLocks(queued);
+        turns = locks;
     }
 
     public RegisterWatchList watchList() {
@@ -116,7 +116,7 @@ public final class PaxosAcceptor {
             long token = RowKeys.token(partition, 0);
             Turn free = turns.tryEnter(token);
             if (free == null) {
-                turns.enter(come -> answer(come, true), token);
+                turns.enter(come -> answer(come, true), asker::isExpired, asker::failed, token);
             } else {
                 answer(free, false);
             }

@@ -1,5 +1,7 @@
 package io.helenus.engine.placement;
 
+import io.helenus.engine.cluster.FeatureLevel;
+
 /// The epoch of the cluster metadata (schema and membership) that this node has reached. Any thread.
 public interface ClusterEpochs {
     /// Of a node that has nobody to agree with.
@@ -22,6 +24,11 @@ public interface ClusterEpochs {
             };
 
     long epoch();
+
+    /// The cluster's [FeatureLevel] at [#epoch].
+    default int featureLevel() {
+        return FeatureLevel.CURRENT;
+    }
 
     /// Up to which another node must have followed as well if its requests are to be served: those of one that is
     /// behind may go to nodes that have had the rows once.

@@ -1,10 +1,17 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.coordinator.request.ClientErrors;
+import io.helenus.engine.coordinator.request.ReplicaClient;
+import io.helenus.engine.coordinator.request.RequestDeadline;
+import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.placement.KeyspaceReplicas;
+import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.Writing.Part;
+import io.helenus.engine.replica.PartitionLocks;
 import io.helenus.engine.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +51,37 @@ record BatchRequest(
     /// Whether several nodes have to decide on it.
     boolean isSpreadDecision() {
         return isConditional() && !parts.getFirst().write().table().replicas().areHereOnly();
+    }
+
+    /// Bounds the wait for the partition locks. Nothing has been written or proposed when it ends.
+    ///
+    /// @param partitions how many are locked
+    PartitionLocks.Timeout lockTimeout(ReplicaClient calls, int partitions) {
+        RequestTimeouts timeouts = calls.timeouts();
+        RequestDeadline deadline = request.deadline;
+        return new PartitionLocks.Timeout(
+                (isConditional() ? timeouts.conditional() : timeouts.write()).toNanos(),
+                () -> deadline != null && deadline.nanosLeft() <= 0,
+                () ->
+                        later.failed(
+                                deadline != null && deadline.nanosLeft() <= 0
+                                        ? deadline.error().get()
+                                        : lockTimeoutError(calls.failures(), partitions)));
+    }
+
+    private CqlException lockTimeoutError(ClientErrors errors, int partitions) {
+        KeyspaceReplicas replicas = parts.getFirst().write().table().replicas();
+        if (isConditional()) {
+            return errors.contention(
+                    request.serialConsistency, 0, replicas.required(request.serialConsistency), 0);
+        }
+        WriteType type = BatchKinds.writeType(kind, false, false, partitions);
+        // Drivers take the type BATCH to mean that the batchlog will complete the write.
+        return errors.writeTimeout(
+                request.consistency,
+                type == WriteType.BATCH ? WriteType.BATCH_LOG : type,
+                0,
+                replicas.required(request.consistency));
     }
 
     /// Tells the client, where nobody else would.

@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
@@ -15,6 +16,7 @@ abstract class WaitingWrite extends WriteCompletion {
     private final List<String> warnings;
     private List<String> addedWarnings = List.of(); // published by the end of the write
     private final @Nullable Turn turn;
+    private final @Nullable RequestDeadline deadline;
 
     /// @param turn that ends with the write
     WaitingWrite(Completion later, Request request, WriteType type, @Nullable Turn turn) {
@@ -22,6 +24,12 @@ abstract class WaitingWrite extends WriteCompletion {
         this.later = later;
         this.turn = turn;
         warnings = request.warnings();
+        deadline = request.deadline;
+    }
+
+    @Override
+    protected boolean isPastRequestDeadline() {
+        return deadline != null && deadline.nanosLeft() <= 0;
     }
 
     /// Adds a warning to the response, before the write ends.

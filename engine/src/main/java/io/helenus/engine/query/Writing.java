@@ -273,7 +273,12 @@ final class Writing {
             }
         }
         BatchRequest detached = batch.detach();
-        coordinator.queues().enter(turnCome -> runLater(detached, turnCome), tokens);
+        coordinator
+                .queues()
+                .enter(
+                        turnCome -> runLater(detached, turnCome),
+                        detached.lockTimeout(coordinator.replicaClient(), tokens.length),
+                        tokens);
         return Outcome.LATER;
     }
 

@@ -26,7 +26,8 @@
 /// |---|---|---|
 /// | the coordinator's epoch | `EpochWaitQueue` | it is removed |
 /// | a flush or a commit log segment | `StorageWaitQueue` | it is removed |
-/// | a partition lock or a reader thread | `PartitionLocks`, the reader pool | it stays charged, and is dropped instead of run |
+/// | a partition lock | `PartitionLocks` | it is removed |
+/// | a reader thread | the reader pool | it stays charged, and is dropped instead of run |
 /// | an fsync or other replicas | storage, `WriteRound` | it stays charged and continues, but is not acknowledged |
 ///
 /// A full budget rejects new tasks. Hint replay, batchlog replay, anti-entropy repair, streamed rows and counter

@@ -2,6 +2,7 @@ package io.helenus.engine.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -19,7 +20,58 @@ class PartitionLocksTest {
     private static final long COLLIDING = 1 << 16;
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final PartitionLocks queues = new PartitionLocks(tasks::add);
+    private final Queue<Runnable> timers = new ArrayDeque<>();
+    private long nowNanos;
+    private final PartitionLocks queues =
+            new PartitionLocks(
+                    tasks::add,
+                    (_, action) -> timers.add(action),
+                    () -> nowNanos,
+                    Duration.ofNanos(10));
+
+    private void enter(String name, List<String> events, long... tokens) {
+        queues.enter(
+                _ -> events.add(name + " runs"),
+                () -> false,
+                _ -> events.add(name + " times out"),
+                tokens);
+    }
+
+    @Test
+    void aWaiterThatTimesOutReleasesItsLocksAndThoseBehindIt() {
+        List<String> events = new ArrayList<>();
+        PartitionLocks.Turn holder = queues.tryEnter(COLLIDING + 1);
+        enter("several", events, 0, COLLIDING + 1, 2 * COLLIDING + 1);
+        nowNanos = 5;
+        enter("same partition", events, 0);
+        enter("same stripe", events, 3 * COLLIDING + 1);
+
+        nowNanos = 10;
+        timers.remove().run();
+        runAll();
+        holder.end();
+        runAll();
+        timers.remove().run();
+
+        assertThat(events)
+                .containsExactlyInAnyOrder(
+                        "several times out", "same partition runs", "same stripe runs");
+        assertThat(timers).as("timers without waiters").isEmpty();
+    }
+
+    @Test
+    void aWaiterThatGetsItsLockTooLateIsNotRun() {
+        List<String> events = new ArrayList<>();
+        PartitionLocks.Turn holder = queues.tryEnter(1);
+        enter("late", events, 1);
+
+        nowNanos = 10;
+        holder.end();
+        runAll();
+
+        assertThat(events).containsExactly("late times out");
+        assertThat(queues.tryEnter(1)).isNotNull();
+    }
 
     @Test
     void aTurnThatIsFreeIsTakenAtOnce() {

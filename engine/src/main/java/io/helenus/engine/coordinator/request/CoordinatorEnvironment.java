@@ -8,8 +8,10 @@ import io.helenus.engine.placement.ClusterReplicas;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.replica.HintSink;
+import io.helenus.engine.replica.PartitionLocks;
 import io.helenus.gossip.Location;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -58,6 +60,11 @@ public record CoordinatorEnvironment(
                 new RequestDeadline(nanoTime.getAsLong() + nanos, nanoTime, timer, error);
     }
 
+    /// @param timeout the longest wait for one of them
+    public PartitionLocks newLocks(Duration timeout) {
+        return new PartitionLocks(queued, timer, nanoTime, timeout);
+    }
+
     /// Of a node that has no others.
     ///
     /// @param random for any thread
@@ -73,7 +80,7 @@ public record CoordinatorEnvironment(
                 hostId,
                 ClockGuard.trusting(wallMicros),
                 () -> 1_000 * wallMicros.getAsLong(),
-                (_, action) -> executor.execute(action), // nobody waits
+                (_, _) -> {}, // nothing times out
                 random,
                 new ClusterReplicas(hostId, new Location("dc1", "rack1"), () -> null),
                 _ -> null,

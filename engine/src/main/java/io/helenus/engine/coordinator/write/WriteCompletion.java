@@ -44,7 +44,12 @@ public abstract class WriteCompletion implements WriteCallback {
     @Override
     public final boolean isExpired() {
         BooleanSupplier isPast = expiry;
-        return isPast != null && isPast.getAsBoolean();
+        return isPast != null && isPast.getAsBoolean() || isPastRequestDeadline();
+    }
+
+    /// Whether the request has a timeout of its own that has passed. The write then expires, too.
+    protected boolean isPastRequestDeadline() {
+        return false;
     }
 
     private void endTurn() {

@@ -1,6 +1,7 @@
 package io.helenus.engine.siblings.write;
 
 import io.helenus.commitlog.RecordTooLargeException;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.PartitionLocks;
@@ -48,13 +49,16 @@ final class SiblingLeader {
     private final PartitionLocks locks;
     private final Queue<ReadContext> idleReads = new ConcurrentLinkedQueue<>();
 
-    /// @param executor may wait for a disk
-    SiblingLeader(StorageEngine storage, ReplicaClient calls, Actors actors, Executor executor) {
+    SiblingLeader(
+            StorageEngine storage,
+            ReplicaClient calls,
+            Actors actors,
+            CoordinatorEnvironment environment) {
         this.storage = storage;
         this.calls = calls;
         this.actors = actors;
-        locks = new PartitionLocks(executor);
-        this.executor = executor;
+        locks = environment.newLocks(environment.timeouts().write());
+        executor = environment.queued();
     }
 
     void lead(ReplicatedTable table, DraftVersion draft, Callback callback) {
@@ -64,6 +68,8 @@ final class SiblingLeader {
         } else {
             locks.enter(
                     lock -> new Write(table, draft, callback, lock).run(ReadMode.FILL),
+                    callback::isExpired,
+                    callback::failed,
                     draft.token());
         }
     }

@@ -62,7 +62,7 @@ public final class SiblingWrites {
         replicated = new ReplicatedWrites(calls);
         tables = environment.tables();
         actors = new Actors(environment.random(), environment.wallMicros());
-        newLeader = () -> new SiblingLeader(storage, calls, actors, environment.queued());
+        newLeader = () -> new SiblingLeader(storage, calls, actors, environment);
     }
 
     private SiblingLeader localLeader() {

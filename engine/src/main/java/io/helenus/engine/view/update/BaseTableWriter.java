@@ -2,6 +2,7 @@ package io.helenus.engine.view.update;
 
 import io.helenus.engine.batchlog.BatchIds;
 import io.helenus.engine.batchlog.Batchlog;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.replica.PartitionLocks;
 import io.helenus.engine.replica.PartitionLocks.Turn;
@@ -47,27 +48,25 @@ public final class BaseTableWriter implements ViewMaintenance {
 
     private final StorageEngine storage;
     private final PartitionLocks queues;
+    private final PartitionLocks memory;
     private final Executor executor;
     private final LongSupplier wallMicros;
     private final Queue<ReadContext> idle = new ConcurrentLinkedQueue<>();
     private LargeBaseWrite.Place place; // set before the first write
 
     /// To be told before the first write where the rows of followers are.
-    ///
-    /// @param executor runs what had to wait for its turn, and what has to wait for a disk
     @SuppressWarnings("NullAway.Init")
     public // who knows the replicas writes by way of this
-    BaseTableWriter(StorageEngine storage, Executor executor, LongSupplier wallMicros) {
+    BaseTableWriter(StorageEngine storage, CoordinatorEnvironment environment) {
         this.storage = storage;
-        this.executor = executor;
-        this.wallMicros = wallMicros;
-        queues = new PartitionLocks(executor);
+        executor = environment.queued();
+        wallMicros = environment.wallMicros();
+        queues = environment.newLocks(environment.timeouts().write());
+        memory = environment.newLocks(environment.timeouts().write());
     }
 
     public void passTo(ViewUpdateSender replicas, Batchlog batchlog, BatchIds ids) {
-        place =
-                new LargeBaseWrite.Place(
-                        storage, replicas, batchlog, ids, executor, new PartitionLocks(executor));
+        place = new LargeBaseWrite.Place(storage, replicas, batchlog, ids, executor, memory);
     }
 
     @Override
@@ -76,7 +75,11 @@ public final class BaseTableWriter implements ViewMaintenance {
         Turn turn = queues.tryEnter(tokens);
         if (turn == null) {
             WriteBatch copy = batch.copy();
-            queues.enter(come -> new Waiting(copy, forced, new InTurn(come, later)).run(), tokens);
+            queues.enter(
+                    come -> new Waiting(copy, forced, new InTurn(come, later)).run(),
+                    later::isExpired,
+                    later::failed,
+                    tokens);
             return WriteOutcome.LATER;
         }
         boolean isOver = true;

@@ -67,6 +67,11 @@ final class FollowedCluster implements ClusterEpochs, ClusterMetadata {
     }
 
     @Override
+    public int featureLevel() {
+        return state().featureLevel();
+    }
+
+    @Override
     public long oldestServed() {
         return replicas.oldestServed();
     }
