@@ -248,24 +248,26 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         return levels == null ? handler : levels.inCurrentLevel(handler);
     }
 
-    /// Sends one request to several nodes with one message: the first node passes it on to the others, and
-    /// each answers this one. Worth it where the others are near the first and far from here. If it is
-    /// not passed on, that is noticed as a time-out of the others.
+    /// Sends one request to several nodes with one message: the first node forwards it to the others, and
+    /// each responds to this one. Worth it where the others are near the first and far from here.
     ///
-    /// @param nodes at most [Route#NODES_MAX], none of them twice
+    /// @param nodes at most [Route#NODES_MAX], none of them twice; the list must not change afterwards
+    /// @param payload of an idempotent request, as a node may get it twice
     /// @param handler hears from each node once; runs where answers arrive, as for a request to one node,
     ///     possibly for several at the same time
-    public void requestByWayOfFirst(
+    /// @return for the caller to bypass a forwarder that is slow; one that fails is bypassed anyway
+    public ForwardedRequest requestByWayOfFirst(
             List<Endpoint> nodes,
             Verb verb,
             ByteBuffer payload,
             long timeoutNanos,
             ResponseHandler handler) {
-        requestByWayOfFirst(nodes, verb, MessagingVersion.OLDEST, payload, timeoutNanos, handler);
+        return requestByWayOfFirst(
+                nodes, verb, MessagingVersion.OLDEST, payload, timeoutNanos, handler);
     }
 
     /// Sends a forwarded request whose payload is encoded for `version`, which all of the nodes must support.
-    public void requestByWayOfFirst(
+    public ForwardedRequest requestByWayOfFirst(
             List<Endpoint> nodes,
             Verb verb,
             int version,
@@ -273,17 +275,25 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             long timeoutNanos,
             ResponseHandler handler) {
         int count = nodes.size();
-        if (count == 1) {
-            requestOne(nodes.getFirst(), verb, version, payload, timeoutNanos, null, handler);
-            return;
-        }
-        Route route = new Route.Onward(nodes.subList(1, count));
         long id = nextIds(count);
         long deadline = nanoTime.getAsLong() + timeoutNanos;
         int level = currentLevel(verb);
-        ResponseHandler each = inLevel(level, handler);
+        Message message =
+                new Message(
+                        verb,
+                        version,
+                        Message.Kind.REQUEST,
+                        id,
+                        epoch.getAsLong(),
+                        deadline,
+                        payload,
+                        count == 1 ? null : new Route.Onward(nodes.subList(1, count)),
+                        null,
+                        level);
+        ForwardedRequest request =
+                new ForwardedRequest(nodes, message, inLevel(level, handler), this::post);
         for (int i = 0; i < count; i++) {
-            pending.add(new Pending(id + i, deadline, nodes.get(i), verb, null, each));
+            pending.add(new Pending(id + i, deadline, nodes.get(i), verb, null, request));
         }
         if (closed) {
             timer.after(
@@ -293,21 +303,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                             failClosed(id + i);
                         }
                     });
-            return;
+        } else {
+            post(nodes.getFirst(), message);
         }
-        post(
-                nodes.getFirst(),
-                new Message(
-                        verb,
-                        version,
-                        Message.Kind.REQUEST,
-                        id,
-                        epoch.getAsLong(),
-                        deadline,
-                        payload,
-                        route,
-                        null,
-                        level));
+        return request;
     }
 
     /// Answers a request with a payload that is encoded for the request's version.
@@ -440,19 +439,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                 LOG.debug("{} wants a message passed on to {}, who is no member", asker, node);
                 continue;
             }
-            post(
-                    node,
-                    new Message(
-                            message.verb(),
-                            message.version(),
-                            message.kind(),
-                            id,
-                            message.epoch(),
-                            message.deadlineNanos(),
-                            message.payload(),
-                            route,
-                            null,
-                            message.serviceLevel()));
+            post(node, ForwardedRequest.copy(message, id, route));
         }
     }
 
@@ -570,13 +557,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         if (message.kind() != Message.Kind.REQUEST || message.route() instanceof Route.PassedOn) {
             return; // nobody here waits for an answer
         }
-        RequestFailure failure = RequestFailure.of(reason, text);
-        fail(pending.remove(message.id(), to), failure);
-        if (message.route() instanceof Route.Onward onward) {
-            for (int i = 1; i <= onward.nodes().size(); i++) {
-                fail(pending.remove(message.id() + i), failure);
-            }
-        }
+        fail(pending.remove(message.id(), to), RequestFailure.of(reason, text));
     }
 
     /// Else the node that has asked would wait for its time-out, and never learn why.

@@ -66,6 +66,9 @@
 /// others, forwards it, and keeps no state. Each node responds directly to the requester, which has a separate request id
 /// and timeout for each. Messages are forwarded only from and to nodes of the cluster.
 ///
+/// If the first node fails, or the requester finds it slow, the request is sent directly to the nodes that have not
+/// responded ([io.helenus.engine.messaging.ForwardedRequest]). These may then handle it twice, so it must be idempotent.
+///
 /// # Connections
 ///
 /// A node connects to each peer that it sends to, and small responses return on the request's connection. Each peer has

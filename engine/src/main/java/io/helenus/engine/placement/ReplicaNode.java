@@ -25,6 +25,9 @@ public final class ReplicaNode {
     private volatile long readNanos;
     private volatile long readAtNanos;
 
+    private volatile boolean wasSlowToForward;
+    private volatile long slowToForwardAtNanos;
+
     /// @param isSelf whether it is this node
     public ReplicaNode(Member member, boolean isSelf, boolean isInLocalDatacenter, boolean up) {
         this.member = member;
@@ -83,6 +86,17 @@ public final class ReplicaNode {
         long known = readNanos(nowNanos);
         long here = known == 0 ? UNKNOWN_NANOS : known;
         return 2 * here + DIFFERENCE_NANOS_MIN < other.readNanos(nowNanos);
+    }
+
+    /// It has not responded in time to a write that it had to forward in its data centre.
+    public void wasSlowToForward(long nowNanos) {
+        slowToForwardAtNanos = nowNanos;
+        wasSlowToForward = true;
+    }
+
+    /// Whether another replica had better forward writes for now.
+    public boolean isSlowToForward(long nowNanos) {
+        return wasSlowToForward && nowNanos - slowToForwardAtNanos <= REMEMBERED_NANOS;
     }
 
     @Override

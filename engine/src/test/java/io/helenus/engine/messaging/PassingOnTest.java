@@ -168,18 +168,33 @@ final class PassingOnTest {
     }
 
     @Test
-    void aFirstNodeThatIsSilentCostsTimeOuts() {
+    void aFirstNodeThatIsSilentCanBeBypassed() {
         network.silent.add(FIRST);
-        ask();
-        assertThat(heard).containsExactly("1 TIMEOUT", "2 TIMEOUT", "3 TIMEOUT");
+        ForwardedRequest request =
+                network.asker()
+                        .requestByWayOfFirst(REMOTE, Verb.GOSSIP, bytes("w"), SECOND, noting);
+        network.time.pass(SECOND / 4);
+        request.sendDirectly();
+        network.time.pass(SECOND);
+        assertThat(heard).containsExactlyInAnyOrder("1 TIMEOUT", "2 done", "3 done");
     }
 
     @Test
-    void aFirstNodeThatCannotBeReachedFailsAllAtOnce() {
+    void aRequestThatArrivesTwiceEndsOnce() {
+        network.asker()
+                .requestByWayOfFirst(REMOTE, Verb.GOSSIP, bytes("w"), SECOND, noting)
+                .sendDirectly();
+        network.time.pass(2 * SECOND);
+        assertThat(network.handled).hasSize(5);
+        assertThat(heard).containsExactlyInAnyOrder("1 done", "2 done", "3 done");
+    }
+
+    @Test
+    void aFirstNodeThatCannotBeReachedIsBypassedAtOnce() {
         network.unreachable.add(FIRST);
         network.asker().requestByWayOfFirst(REMOTE, Verb.GOSSIP, bytes("w"), SECOND, noting);
         network.time.pass(SECOND / 10);
-        assertThat(heard).containsExactly("1 UNREACHABLE", "2 UNREACHABLE", "3 UNREACHABLE");
+        assertThat(heard).containsExactlyInAnyOrder("1 UNREACHABLE", "2 done", "3 done");
     }
 
     /// What the first node asks by itself has ids of its own, which may be the same.

@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator.request;
 
+import io.helenus.engine.messaging.ForwardedRequest;
 import io.helenus.engine.messaging.LogLimiter;
 import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.messaging.Messenger;
@@ -22,6 +23,7 @@ import io.helenus.engine.tracing.Trace;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +38,9 @@ public final class ReplicaClient {
 
     /// An estimate of the heap that one range of a read takes.
     private static final long RANGE_BYTES = 160;
+
+    /// A forwarder is slow after this fraction of the timeout. It has to exceed the round trip between data centres.
+    private static final int FORWARDING_DIVISOR = 4;
 
     private final ReplicaReader ranges;
     private final ReplicaWriter writes;
@@ -267,22 +272,56 @@ public final class ReplicaClient {
         }
     }
 
-    /// The same to several that are near each other and far from here, by way of one of them. That is
-    /// drawn for each write: else one that is silent would hold up all of them.
+    /// Sends a write to the replicas of a remote data centre through one of them, the forwarder. The others get it
+    /// directly if the forwarder fails, or if they have not responded after a quarter of the timeout.
     ///
     /// @param to is put in another order
     public void write(
+            List<ReplicaNode> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        if (to.size() == 1) {
+            write(to.getFirst(), payload, timeoutNanos, handler);
+            return;
+        }
+        long now = lateAnswers.nanoTime();
+        Collections.swap(to, 0, chooseForwarder(to, now));
+        ReplicaNode forwarder = to.getFirst();
+        List<Endpoint> endpoints = new ArrayList<>(to.size());
+        for (int i = 0; i < to.size(); i++) {
+            endpoints.add(to.get(i).endpoint());
+        }
+        ForwardedRequest request = forward(endpoints, payload, timeoutNanos, handler);
+        SpeculativeRetryTimer.Question bypass =
+                () -> {
+                    if (request.isForwarderSilent()) {
+                        forwarder.wasSlowToForward(lateAnswers.nanoTime());
+                    }
+                    request.sendDirectly();
+                };
+        var _ = lateAnswers.watch(bypass, now, timeoutNanos / FORWARDING_DIVISOR);
+    }
+
+    /// The index of a random replica, if possible of one that has not been slow lately.
+    private int chooseForwarder(List<ReplicaNode> replicas, long nowNanos) {
+        int drawn = random.nextInt(replicas.size());
+        for (int i = 0; i < replicas.size(); i++) {
+            int index = (drawn + i) % replicas.size();
+            if (!replicas.get(index).isSlowToForward(nowNanos)) {
+                return index;
+            }
+        }
+        return drawn;
+    }
+
+    private ForwardedRequest forward(
             List<Endpoint> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
-        Collections.swap(to, 0, random.nextInt(to.size()));
         Trace trace = Trace.current();
         if (trace == null) {
-            messenger().requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);
-            return;
+            return messenger().requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);
         }
         trace.add(
                 "Sending WRITE to /%s through a forwarding replica in its data centre"
                         .formatted(to));
-        messenger()
+        return messenger()
                 .requestByWayOfFirst(
                         to,
                         Verb.TRACED,

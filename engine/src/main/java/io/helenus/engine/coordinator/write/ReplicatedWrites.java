@@ -107,6 +107,11 @@ public final class ReplicatedWrites {
         }
 
         @Override
+        public void declined() {
+            end.declined();
+        }
+
+        @Override
         public void written() {
             ended(null);
         }

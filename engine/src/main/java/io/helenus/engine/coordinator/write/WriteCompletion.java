@@ -72,6 +72,9 @@ public abstract class WriteCompletion implements WriteCallback {
     /// Every replica has acknowledged or missed the write, perhaps within the call that began it.
     public void settled() {}
 
+    /// This node has refused a counter update that it leads, and no node has applied it. The failure follows.
+    public void declined() {}
+
     /// As many replicas have it as the client wants.
     protected abstract void written();
 

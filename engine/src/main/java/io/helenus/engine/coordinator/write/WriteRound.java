@@ -45,6 +45,9 @@ public final class WriteRound implements ResponseHandler {
         /// A replica has acknowledged the write, whether the consistency level counts it or not.
         default void acknowledgedBy(ReplicaNode replica) {}
 
+        /// This node has refused to store the counter shard that it leads, so no node has it. [#failed] follows.
+        default void declined() {}
+
         /// After that, though perhaps before the thread that tells it has done so: every replica has taken it, or it is
         /// kept for those that have not as far as it can be.
         ///
@@ -175,7 +178,7 @@ public final class WriteRound implements ResponseHandler {
 
     private void writeToOthers(long timeoutNanos) {
         ByteBuffer bytes = ByteBuffer.wrap(payload);
-        Map<String, List<Endpoint>> faraway = null;
+        Map<String, List<ReplicaNode>> faraway = null;
         for (int i = 0; i < replicas.writes(); i++) {
             ReplicaNode node = replicas.write(i);
             if (node.equals(leader)) {
@@ -203,8 +206,7 @@ public final class WriteRound implements ResponseHandler {
                 calls.write(node, bytes, origin, timeoutNanos, this);
             } else {
                 faraway = faraway == null ? new LinkedHashMap<>() : faraway;
-                faraway.computeIfAbsent(node.datacenter(), _ -> new ArrayList<>())
-                        .add(node.endpoint());
+                faraway.computeIfAbsent(node.datacenter(), _ -> new ArrayList<>()).add(node);
             }
         }
         if (faraway != null) { // one message for each data centre
@@ -313,6 +315,9 @@ public final class WriteRound implements ResponseHandler {
         public void failed(Throwable failure) {
             calls.admission().noteFailure(failure);
             boolean _ = finish();
+            if (isRefusal(failure)) {
+                listener.declined();
+            }
             abort(ReplicaFailedException.of(failure));
         }
 
@@ -447,11 +452,12 @@ public final class WriteRound implements ResponseHandler {
         if (!node.isSelf()) {
             return true;
         }
-        boolean isTransient =
-                failure == null
-                        || failure instanceof StorageFullException
-                        || failure instanceof WritesRefusedException;
-        return isTransient && type != WriteType.COUNTER;
+        return (failure == null || isRefusal(failure)) && type != WriteType.COUNTER;
+    }
+
+    /// Whether the local replica has written nothing because it takes no writes at present.
+    private static boolean isRefusal(Throwable failure) {
+        return failure instanceof StorageFullException || failure instanceof WritesRefusedException;
     }
 
     /// At ANY, what is kept for a replica counts as if that had it.

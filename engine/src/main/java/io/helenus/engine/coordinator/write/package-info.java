@@ -18,7 +18,8 @@
 ///
 /// 1. If too few replicas are up for the consistency level, the write fails as unavailable and nothing is sent.
 /// 2. `WriteRound` sends the encoded mutation ([io.helenus.engine.replica.protocol.WritePayload]) to every live natural
-///    and pending replica. Each remote data centre gets one message, which its recipient forwards.
+///    and pending replica. Each remote data centre gets one message, which its recipient forwards. If that node
+///    fails, or a replica has not responded after a quarter of the timeout, the coordinator sends the write directly.
 /// 3. The client gets its response as soon as the consistency level is met, or can no longer be met.
 /// 4. The round still awaits the other replicas. It stores a hint ([io.helenus.engine.replica.HintSink]) for each one
 ///    that is down, fails or times out. The local replica gets a hint too if it was only slow or short of disk space.

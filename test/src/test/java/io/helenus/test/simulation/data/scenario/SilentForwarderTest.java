@@ -1,6 +1,8 @@
 package io.helenus.test.simulation.data.scenario;
 
 import static io.helenus.engine.coordinator.ConsistencyLevel.EACH_QUORUM;
+import static io.helenus.engine.coordinator.ConsistencyLevel.LOCAL_QUORUM;
+import static io.helenus.engine.coordinator.ConsistencyLevel.ONE;
 import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
 import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,22 +10,33 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.messaging.Route;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.Answer;
 import io.helenus.test.simulation.data.DataCluster;
 import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Query;
+import io.helenus.test.simulation.data.QuietReader;
 import io.helenus.test.simulation.data.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/// One data centre has one replica, another one three. A replica stands still, and nobody knows yet.
+/// One data centre has one replica, another one three. A replica hangs or stops, and no failure detector knows yet.
 final class SilentForwarderTest {
     private static final int KEY = 3;
     private static final int WRITES = 90;
+    private static final String UPDATE = "UPDATE q SET v = ? WHERE k = ?";
+
+    enum Fault {
+        HANGS,
+        /// Its machine refuses connections.
+        EXITS,
+        /// Half of the messages to it are lost without notice.
+        VANISHES
+    }
 
     private final DataCluster cluster = withTwoDatacenters();
     private final List<CqlException> failures = new ArrayList<>();
@@ -50,28 +63,94 @@ final class SilentForwarderTest {
                 .toList();
     }
 
-    private void write(DataNode through, ConsistencyLevel level, DataNode silent) {
+    private void start() {
         cluster.nodes.forEach(DataNode::start);
         cluster.await("all nodes see each other", 60, cluster::isWhole);
-        silent.pause(10 * SECOND);
+    }
+
+    private void write(DataNode through, ConsistencyLevel level, String statement) {
+        int before = written + failures.size();
         for (int i = 0; i < WRITES; i++) {
-            Query write = Query.of(level, "INSERT INTO q (k, v) VALUES (?, ?)", KEY, i);
-            cluster.ask(through, write, new Counted());
+            cluster.ask(through, Query.of(level, statement, i, KEY), new Counted());
         }
-        cluster.await("all writes end", 5, () -> written + failures.size() == WRITES);
+        cluster.await("all writes end", 5, () -> written + failures.size() == before + WRITES);
+    }
+
+    private static void strike(DataNode node, Fault fault) {
+        if (fault == Fault.HANGS) {
+            node.pause(10 * SECOND);
+        } else {
+            node.refusesConnections = fault == Fault.EXITS;
+            node.kill(false);
+        }
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 2})
-    void writesThatGoThroughAnotherOneSucceed(int silent) {
-        write(replicasIn("dc0").getFirst(), QUORUM, replicasIn("dc1").get(silent));
+    @CsvSource({"HANGS, QUORUM, 0", "EXITS, QUORUM, 1", "VANISHES, EACH_QUORUM, 2"})
+    void noWriteFails(Fault fault, ConsistencyLevel level, int remote) {
+        start();
+        strike(replicasIn("dc1").get(remote), fault);
 
-        assertThat(written).isBetween(WRITES / 2, WRITES - 1);
+        write(replicasIn("dc0").getFirst(), level, UPDATE);
+
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void noCommitOfALightweightTransactionFails() {
+        start();
+        strike(replicasIn("dc1").getFirst(), Fault.HANGS);
+        QuietReader client = new QuietReader(cluster);
+
+        for (int i = 0; i < 10; i++) {
+            Query lwt = Query.of(QUORUM, UPDATE + " IF v != -1", i, KEY);
+            assertThat(client.read(replicasIn("dc0").getFirst(), lwt).isApplied()).isTrue();
+        }
+    }
+
+    /// The client has its response long before, and no hint makes up for a write that is not forwarded.
+    @Test
+    void remoteReplicasGetLocalWrites() {
+        cluster.setKeepsHints(false);
+        start();
+        strike(replicasIn("dc1").getFirst(), Fault.HANGS);
+        QuietReader client = new QuietReader(cluster);
+
+        for (int i = 0; i < 10; i++) {
+            client.read(replicasIn("dc0").getFirst(), Query.of(LOCAL_QUORUM, UPDATE, i, KEY));
+            cluster.simulation.runFor(SECOND / 2);
+            for (DataNode remote : replicasIn("dc1").subList(1, 3)) {
+                assertThat(client.read(remote, Query.of(ONE, "SELECT v FROM q WHERE k = ?", KEY)))
+                        .hasToString("[[%d]]", i);
+            }
+        }
+    }
+
+    @Test
+    void aSlowForwarderIsAvoided() {
+        start();
+        DataNode coordinator = replicasIn("dc0").getFirst();
+        DataNode hanging = replicasIn("dc1").getFirst();
+        strike(hanging, Fault.HANGS);
+        write(coordinator, QUORUM, UPDATE);
+        List<DataNode> forwarders = new ArrayList<>();
+        cluster.observe((by, to, message) -> {
+            if (message.route() instanceof Route.Onward) {
+                forwarders.add(to);
+            }
+        });
+
+        write(coordinator, QUORUM, UPDATE);
+
+        assertThat(forwarders).hasSize(WRITES).doesNotContain(hanging);
     }
 
     @Test
     void aTimeOutNeverSaysThatEnoughHaveAnswered() {
-        write(replicasIn("dc1").getFirst(), EACH_QUORUM, replicasIn("dc0").getFirst());
+        start();
+        strike(replicasIn("dc0").getFirst(), Fault.HANGS);
+
+        write(replicasIn("dc1").getFirst(), EACH_QUORUM, UPDATE);
 
         assertThat(failures)
                 .hasSize(WRITES)
