@@ -142,10 +142,8 @@ public final class LoggedBatchWriter {
 
             @Override
             public void onFailure(Endpoint from, RequestFailure failure) {
-                boolean isUnreachable =
-                        failure.reason() == RequestFailure.Reason.UNREACHABLE
-                                || failure.reason() == RequestFailure.Reason.CONNECTION_LOST;
-                if (!isUnreachable || !replace(replica)) {
+                // After a timeout no time is left for the batch itself.
+                if (failure.reason() == RequestFailure.Reason.TIMEOUT || !replace(replica)) {
                     notStored(replica, ReplicaFailedException.of(failure));
                 }
             }
@@ -175,7 +173,7 @@ public final class LoggedBatchWriter {
         }
 
         /// Chooses the replicas again, as a batch would that began after the node was marked down. Otherwise every
-        /// restart of a node would fail the logged batches that are in flight.
+        /// restart of a node would fail the logged batches that are in flight, and one full disk most of them.
         ///
         /// @return false if no node is left to store the entry
         private boolean replace(ReplicaNode lost) {

@@ -42,7 +42,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Coordinates increments of replicated counters. One replica, the leader, adds the increment to its own shard and
-/// replicates that shard. The leader is this node if it is a replica, else the nearest replica. Any thread.
+/// replicates that shard. The leader is this node if it is a replica, else the nearest replica; the next one takes over
+/// only if the leader has certainly applied nothing. Any thread.
 public final class ReplicatedCounterWrites {
     private final ReplicaClient calls;
     private final CounterLeader counters;
@@ -72,22 +73,21 @@ public final class ReplicatedCounterWrites {
                     .add(table, mutation);
         }
         // UNAVAILABLE promises that nothing was applied, so check every part before starting any.
-        Map<ReplicaSet, ReplicaNode> leaders = new LinkedHashMap<>();
         bySet.forEach((set, part) -> {
             int _ = part.table(0).replicas().requireAliveForWrite(set, end.consistency());
-            if (!set.hasSelf()) {
-                leaders.put(set, leader(set, end.consistency()));
-            }
         });
         ReplicatedWrites.Together together = new ReplicatedWrites.Together(bySet.size(), end);
+        List<Runnable> starts = new ArrayList<>(bySet.size());
         bySet.forEach((set, part) -> {
-            ReplicaNode leader = leaders.get(set);
-            if (leader == null) {
-                new LocalPart(part, end, together, bySet.size() > 1).admit();
+            Leaders leaders = new Leaders(set, part, end, together);
+            if (set.hasSelf()) {
+                starts.add(new LocalPart(part, end, together, leaders, bySet.size() > 1)::admit);
             } else {
-                pass(leader, part, end, together);
+                ReplicaNode first = leaders.first();
+                starts.add(() -> leaders.pass(first));
             }
         });
+        starts.forEach(Runnable::run);
         return together.isDone();
     }
 
@@ -128,18 +128,22 @@ public final class ReplicatedCounterWrites {
     private final class LocalPart extends WriteCompletion {
         private final MutationBatch part;
         private final ReplicatedWrites.Together together;
+        private final Leaders others;
         private final boolean hasOtherParts;
         private final int required;
         private final LocalWriteTask task;
+        private volatile boolean isDeclined;
 
         LocalPart(
                 MutationBatch part,
                 WriteCompletion whole,
                 ReplicatedWrites.Together together,
+                Leaders others,
                 boolean hasOtherParts) {
             super(whole.consistency(), whole.type());
             this.part = part;
             this.together = together;
+            this.others = others;
             this.hasOtherParts = hasOtherParts;
             required = part.table(0).replicas().required(whole.consistency());
             ReplicaAdmission admission = calls.admission();
@@ -166,6 +170,11 @@ public final class ReplicatedCounterWrites {
                 served.add(part.table(i));
             }
             add(served, part.writes(), expiresWhen(task::isExpired).with(calls.failures()));
+        }
+
+        @Override
+        public void declined() {
+            isDeclined = true;
         }
 
         @Override
@@ -202,60 +211,104 @@ public final class ReplicatedCounterWrites {
 
             @Override
             public void failed(Throwable failure) {
-                together.failed(error(failure));
+                if (!isDeclined || !others.passToNext()) {
+                    together.failed(error(failure));
+                }
             }
         }
     }
 
-    /// The nearest that is up.
-    private static ReplicaNode leader(ReplicaSet set, ConsistencyLevel level) {
-        for (int i = 0; i < set.size(); i++) {
-            if (set.get(i).isUp()) {
-                return set.get(i);
+    /// Passes the increments for one set of replicas to other nodes, nearest first and one at a time.
+    private final class Leaders {
+        private final ReplicaSet replicas;
+        private final KeyspaceReplicas keyspace;
+        private final ByteWriter payload; // encoded at once: the mutations are only borrowed
+        private final WriteCompletion end;
+        private final ReplicatedWrites.Together together;
+        private volatile int next;
+
+        Leaders(
+                ReplicaSet replicas,
+                MutationBatch part,
+                WriteCompletion end,
+                ReplicatedWrites.Together together) {
+            this.replicas = replicas;
+            this.end = end;
+            this.together = together;
+            keyspace = part.table(0).replicas();
+            payload = new ByteWriter(128).writeByte(end.consistency().code());
+            for (int i = 0; i < part.count(); i++) {
+                ByteWriter mutation = part.mutation(i);
+                WritePayload.add(
+                        payload, part.table(i).id(), mutation.array(), 0, mutation.length());
             }
         }
-        throw new CqlException.Unavailable(
-                level.code(), 1, 0, "Cannot achieve consistency level " + level);
-    }
 
-    private void pass(
-            ReplicaNode leader,
-            MutationBatch part,
-            WriteCompletion end,
-            ReplicatedWrites.Together together) {
-        ByteWriter payload = new ByteWriter(256).writeByte(end.consistency().code());
-        for (int i = 0; i < part.count(); i++) {
-            ByteWriter mutation = part.mutation(i);
-            WritePayload.add(payload, part.table(i).id(), mutation.array(), 0, mutation.length());
+        ReplicaNode first() {
+            ReplicaNode leader = nextLeader();
+            if (leader == null) {
+                throw KeyspaceReplicas.unavailable(end.consistency(), 1, 0);
+            }
+            return leader;
         }
-        int required = part.table(0).replicas().required(end.consistency());
-        calls.add(
-                leader,
-                payload,
-                new ResponseHandler() {
-                    @Override
-                    public void onResponse(Endpoint from, Message response) {
-                        together.written();
-                    }
 
-                    @Override
-                    public void onFailure(Endpoint from, RequestFailure failure) {
-                        ReplicaFailedException said = ReplicaFailedException.of(failure);
-                        boolean isLate =
-                                said == null || failure.code() == ReplicaServer.TOO_FEW_ANSWERED;
-                        ClientErrors answers = calls.failures();
-                        together.failed(
-                                isLate
-                                        ? answers.writeTimeout(
-                                                end.consistency(), end.type(), 0, required)
-                                        : answers.writeFailure(
-                                                end.consistency(),
-                                                end.type(),
-                                                0,
-                                                required,
-                                                Map.of(leader, said)));
-                    }
-                });
+        private @Nullable ReplicaNode nextLeader() {
+            for (int i = next; i < replicas.size(); i++) {
+                ReplicaNode node = replicas.get(i);
+                if (!node.isSelf() && node.isUp()) {
+                    next = i + 1;
+                    return node;
+                }
+            }
+            return null;
+        }
+
+        /// A leader counts a local consistency level in its own data centre, so it has to be in this node's.
+        ///
+        /// @return false if no replica is left
+        boolean passToNext() {
+            ReplicaNode leader = nextLeader();
+            if (leader == null || !end.consistency().counts(leader)) {
+                return false;
+            }
+            pass(leader);
+            return true;
+        }
+
+        void pass(ReplicaNode leader) {
+            calls.add(
+                    leader,
+                    payload,
+                    new ResponseHandler() {
+                        @Override
+                        public void onResponse(Endpoint from, Message response) {
+                            together.written();
+                        }
+
+                        @Override
+                        public void onFailure(Endpoint from, RequestFailure failure) {
+                            ReplicaFailedException said = ReplicaFailedException.of(failure);
+                            boolean isUnapplied =
+                                    failure.code() == ReplicaServer.DECLINED
+                                            || failure.reason()
+                                                    == RequestFailure.Reason.UNREACHABLE;
+                            if (!isUnapplied || !passToNext()) {
+                                together.failed(error(leader, failure.code(), said));
+                            }
+                        }
+                    });
+        }
+
+        /// @param said null if the leader has not reported a failure
+        private CqlException error(
+                ReplicaNode leader, int code, @Nullable ReplicaFailedException said) {
+            ConsistencyLevel level = end.consistency();
+            int required = keyspace.required(level);
+            return said == null || code == ReplicaServer.TOO_FEW_ANSWERED
+                    ? calls.failures().writeTimeout(level, end.type(), 0, required)
+                    : calls.failures()
+                            .writeFailure(level, end.type(), 0, required, Map.of(leader, said));
+        }
     }
 
     /// Serves an increment that another coordinator has forwarded.
@@ -264,6 +317,13 @@ public final class ReplicatedCounterWrites {
                 request.bytes(),
                 level ->
                         new WriteCompletion(level, WriteType.COUNTER) {
+                            private volatile boolean isDeclined;
+
+                            @Override
+                            public void declined() {
+                                isDeclined = true;
+                            }
+
                             @Override
                             protected void written() {
                                 request.applied();
@@ -271,12 +331,17 @@ public final class ReplicatedCounterWrites {
 
                             @Override
                             protected void notWritten(CqlException failure) {
-                                request.failed(failure);
+                                if (isDeclined) {
+                                    String why = String.valueOf(failure.getMessage());
+                                    request.refused(ReplicaServer.DECLINED, why);
+                                } else {
+                                    request.failed(failure);
+                                }
                             }
                         }.expiresWhen(request::isExpired));
     }
 
-    /// Does what [#pass] asks for, as the replica that was chosen.
+    /// Does what [Leaders#pass] asks for, as the replica that was chosen.
     ///
     /// @param payload the level, and mutations as [WritePayload] has them
     /// @param end made for the level; told in any case

@@ -12,8 +12,9 @@
 /// 3. The leader then replicates the shard as an ordinary mutation. That mutation is idempotent, so it may arrive twice
 ///    or become a hint.
 ///
-/// The increment itself is not idempotent, so it is applied at most once and never retried. After a timeout the client
-/// cannot know whether it was applied.
+/// The increment itself is not idempotent, so it is applied at most once. The next replica leads it only if the leader
+/// cannot be connected to or refuses writes, as with a full disk. After a timeout the client cannot know whether it was
+/// applied.
 ///
 /// Called by `Coordinator`, and by `ReplicaServer` for forwarded increments, on any thread. An increment runs within
 /// the call if its partitions are unlocked and its shards are in memory, and otherwise on an executor.

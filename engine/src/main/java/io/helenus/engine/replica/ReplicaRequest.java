@@ -151,7 +151,8 @@ public final class ReplicaRequest extends ReplicaTask
         refused(code, failure.getMessage() == null ? failure.toString() : failure.getMessage());
     }
 
-    void refused(int code, String why) {
+    /// @param code of [ReplicaServer]
+    public void refused(int code, String why) {
         if (finish()) {
             messenger.fail(from, message, code, why);
         }

@@ -37,6 +37,9 @@ public final class ReplicaServer {
     /// Nor will it be later.
     public static final int NOT_KEPT = 260;
 
+    /// The leader of a counter update takes no writes and has applied nothing, so another replica may lead it.
+    public static final int DECLINED = 270;
+
     private static final List<Verb> SERVED =
             List.of(
                     Verb.READ,

@@ -324,7 +324,7 @@ public final class ReplicaReadMerger implements RowAccess {
             profile.onReadRepair();
         }
         new BlockingReadRepair(calls, command.table(), level, waiting)
-                .repair(missing, round.replicas(), result.answers().size());
+                .repair(missing, round.replicas(), result.from());
         return result;
     }
 

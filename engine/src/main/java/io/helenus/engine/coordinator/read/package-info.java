@@ -59,8 +59,10 @@
 /// 2. `BlockingReadRepair` sends these mutations to the stale replicas as ordinary writes, with their original
 ///    timestamps. Live pending replicas get them too, because they may have streamed from a stale replica.
 ///    `RepairRound` sends a mutation that exceeds a commit log record in parts, in order.
-/// 3. The read waits for every acknowledgement before it returns, so a later quorum read cannot return older data. If a
-///    replica refuses the write, the client gets a read failure; if it does not respond, a read timeout.
+/// 3. The read waits for the acknowledgements before it returns, so a later quorum read cannot return older data.
+/// 4. If a replica fails, or has not responded after a tenth of the write timeout, its mutations also go to a replica
+///    that was not read and counts for the consistency level, and either acknowledgement will do. If none is left, the
+///    client gets a read failure, or a read timeout if no replica has given a reason.
 ///
 /// Quorum reads are therefore monotonic, with one exception:
 /// a write that was never acknowledged may be read and then disappear when its range moves.

@@ -215,8 +215,8 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         new InjectedBug(
                                 "a read does not wait for its read repair",
                                 "coordinator/read/BlockingReadRepair.java",
-                                "waiting.await(round::isOver);\n            if (round.hasFailed()) {",
-                                "if (round.hasFailed()) {")),
+                                "awaitShares();\n        if (stored() < required) {",
+                                "if (required < 0) {")),
                 new SeededBug(
                         44,
                         ScenarioKind.ALL,
