@@ -183,6 +183,11 @@ final class ClusterEdit {
         boolean isAway =
                 !before.withSloppyQuorum(false).equals(is.replication().withSloppyQuorum(false));
         boolean isOnRing = rows.areOnRing() && nodes.size() > 1 && !SchemaNames.isSystem(is.name());
+        // Entries of lower levels were accepted without the check, and must replay the same way.
+        if (isOnRing && featureLevel >= FeatureLevel.SIX) {
+            ReplicationChecks.requireNoAbandonedWrites(
+                    nodes.values(), before, was.replication(), is);
+        }
         relocation(is.name(), isAway && isOnRing ? new Relocation(before, false) : null);
     }
 

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A replacement is a bootstrap whose only old replica is the dead node; that node is departed once the new one has
 /// arrived. Only one node streams at a time, and operations on dead nodes go first, because others may be waiting for
-/// that node. A cluster without user tables does not wait.
+/// that node. A cluster without user tables does not wait. [ReplicationChecks] orders these operations with replication
+/// changes.
 public final class MembershipChange implements StagedChange {
     private static final Done DONE = new Done();
 
@@ -31,6 +32,7 @@ public final class MembershipChange implements StagedChange {
     private volatile long beginEpoch = Long.MAX_VALUE;
 
     private volatile boolean wasRegistered;
+    private volatile boolean isForced = true;
 
     private MembershipChange(
             UUID hostId,
@@ -75,6 +77,13 @@ public final class MembershipChange implements StagedChange {
     /// Makes every abort after an epoch end this change, so that resuming an operation cannot start a new one.
     public MembershipChange unlessAbortedAfter(long epoch) {
         beginEpoch = epoch;
+        return this;
+    }
+
+    /// Makes a decommission that is not forced fail if it would leave fewer nodes than a keyspace has replicas. That is
+    /// checked when it begins, which may be after it has waited for other operations.
+    public MembershipChange forced(boolean forced) {
+        isForced = forced;
         return this;
     }
 
@@ -142,7 +151,9 @@ public final class MembershipChange implements StagedChange {
             return hasTables ? overtake(state, dead) : null;
         }
         ClusterNode other = hasTables ? state.nextToMove() : null;
-        return other == null ? null : waitFor(state, other);
+        return other == null
+                ? ReplicationChecks.waitBefore(OperationKind.BOOTSTRAP, state)
+                : waitFor(state, other);
     }
 
     /// What must happen before a dead node can be removed or replaced; null if nothing. The operation in progress
@@ -218,7 +229,12 @@ public final class MembershipChange implements StagedChange {
     private Step startLeave(ClusterState state, ClusterNode node, boolean hasTables) {
         moved = null; // streaming for a cancelled attempt may have ended early
         if (remover == null) {
-            OperationChecks.requireOtherReplicas(state, node);
+            ReplicationChecks.requireDispensable(state, node, isForced);
+            Wait wait = ReplicationChecks.waitBefore(OperationKind.DECOMMISSION, state);
+            // A replication change waits for a node that has yet to finish joining.
+            if (wait != null && node.state() == NodeState.NORMAL) {
+                return wait;
+            }
         }
         UUID successor = state.members().contains(hostId) ? state.suggestedMember() : null;
         if (successor != null) { // there may be nobody else who decides yet

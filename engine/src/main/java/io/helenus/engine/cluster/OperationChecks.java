@@ -1,8 +1,6 @@
 package io.helenus.engine.cluster;
 
-import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.Ring;
@@ -58,11 +56,7 @@ public final class OperationChecks {
                     "Cannot %s while another operation is in progress. %s; wait for that to finish, or abort it"
                             .formatted(action, describe(state, other)));
         }
-        if (!state.relocations().isEmpty()) {
-            throw new InvalidTransformationException(
-                    "Cannot %s while the replication of keyspace %s is changing; wait for that to finish"
-                            .formatted(action, state.relocations().firstKey()));
-        }
+        ReplicationChecks.requireNoChange(state, action);
     }
 
     /// The first sentence of the message is Cassandra's.
@@ -90,24 +84,6 @@ public final class OperationChecks {
                                     dead,
                                     dead.location().dataCenter(),
                                     dead.location().rack()));
-        }
-    }
-
-    /// Refuses to decommission a node whose data no other node would replicate.
-    public static void requireOtherReplicas(ClusterState state, ClusterNode leaving) {
-        Ring before = state.ring();
-        Ring after = before.without(leaving.hostId());
-        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
-            ReplicationParams replication = state.readBy(keyspace);
-            if (!SchemaNames.isSystem(keyspace.name())
-                    && !keyspace.tables().isEmpty()
-                    && replication.strategy() != ReplicationParams.Strategy.LOCAL
-                    && hasReplicas(before, replication)
-                    && !hasReplicas(after, replication)) {
-                throw new InvalidTransformationException(
-                        "Node %s has the last replica of keyspace %s, whose data would be lost: add a node to its data centre, replicate the keyspace to another one, or drop it"
-                                .formatted(leaving, keyspace.name()));
-            }
         }
     }
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// |          |                       |                       | have them                                    |
 /// | moved    | those who got them    | those who had them    | all nodes know that                          |
 ///
-/// Nodes that come and go are first.
+/// It waits for a change of the ring that has begun; see [ReplicationChecks].
 public final class RelocationChange implements StagedChange {
     private static final Done DONE = new Done();
 

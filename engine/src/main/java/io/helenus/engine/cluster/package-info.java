@@ -22,6 +22,7 @@
 /// | `MoveChange` | the steps of a change of a node's token |
 /// | `TopologyOperations`, `NodeOperation` | replacements, removals and moves in progress, aborts, and lost nodes |
 /// | `RingTransitions`, `OperationChecks` | what each operation does to the ring, and when it may start |
+/// | `ReplicationChecks` | which operations wait for a replication change, or are refused |
 /// | `MemberPlacement` | which nodes should be the metadata members |
 /// | `FeatureLevel`, `Release` | the features that the cluster may use, and those that each node supports |
 /// | `ClusterCodec` | serialises entries and states; `RoleCodec` does so for their roles |

@@ -148,8 +148,9 @@ public final class Membership {
     /// Decommissions this node. Completes with the last outcome, which is `Unchanged` if the node has left.
     ///
     /// @param endOfRequests stops serving clients; runs once streaming has finished
+    /// @param isForced whether fewer nodes may remain than a keyspace has replicas
     /// @param epoch the present one; an abort after it ends the operation
-    public CompletionStage<Outcome> leave(Runnable endOfRequests, long epoch) {
+    public CompletionStage<Outcome> leave(Runnable endOfRequests, boolean isForced, long epoch) {
         UUID self = cluster.hostId();
         TopologyChangeDriver.Mover mover =
                 new TopologyChangeDriver.Mover() {
@@ -169,7 +170,7 @@ public final class Membership {
                 "decommission",
                 () -> {
                     decommissioning = true;
-                    MembershipChange change = MembershipChange.leave(self);
+                    MembershipChange change = MembershipChange.leave(self).forced(isForced);
                     Outcome outcome = steps.take(change.unlessAbortedAfter(epoch), mover, 0);
                     decommissioning = !(outcome instanceof Outcome.Refused);
                     return outcome;

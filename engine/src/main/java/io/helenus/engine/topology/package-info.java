@@ -37,7 +37,8 @@
 /// 4. After an fsync the node becomes `ARRIVED`: reads go to it, and writes still go to the old replicas too.
 /// 5. When all live nodes have applied that entry, it becomes `NORMAL`. The old replicas then clean up.
 ///
-/// Only one node joins or leaves at a time. A cluster without user tables skips steps 2 to 4.
+/// Only one node joins or leaves at a time, and neither begins during a replication change
+/// ([io.helenus.engine.cluster.ReplicationChecks]). A cluster without user tables skips steps 2 to 4.
 ///
 /// # Decommission and removenode
 ///

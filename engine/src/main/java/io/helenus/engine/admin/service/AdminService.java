@@ -11,7 +11,7 @@ import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.MoveChange;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationChecks;
-import io.helenus.engine.cluster.ReplicaShortage;
+import io.helenus.engine.cluster.ReplicationChecks;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.gossip.GossipNode;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -298,29 +298,25 @@ public final class AdminService implements NodeControl {
         if (self != null && self.state() == NodeState.NORMAL) {
             try {
                 OperationChecks.requireIdle(state, self);
-                OperationChecks.requireOtherReplicas(state, self);
+                ReplicationChecks.requireDispensable(state, self, isForced);
             } catch (InvalidTransformationException e) {
                 throw AdminException.conflict(String.valueOf(e.getMessage()));
             }
-        }
-        if (!isForced && self != null && self.state() == NodeState.NORMAL) {
-            ReplicaShortage shortage = ReplicaShortage.without(self, state);
-            if (shortage != null) {
-                throw AdminException.conflict(shortage.toString());
+            if (!isForced) {
+                requireAllUp(state);
             }
-            requireAllUp(state);
         }
-        leaving = leave(epoch);
+        leaving = leave(isForced, epoch);
         return leaving;
     }
 
-    private CompletionStage<Void> leave(long epoch) {
+    private CompletionStage<Void> leave(boolean isForced, long epoch) {
         Mode before = mode;
         boolean hadClients = isServingClients();
         mode = Mode.LEAVING;
         LOG.info("Leaving the cluster");
         return membership
-                .leave(this::endRequests, epoch)
+                .leave(this::endRequests, isForced, epoch)
                 .thenAccept(
                         outcome -> AdminException.requireDone("The node did not leave", outcome))
                 .whenComplete((_, failure) -> {

@@ -74,7 +74,7 @@ final class NodeMembership {
     }
 
     private CompletionStage<Outcome> decommission(long epoch) {
-        return membership.leave(this::stopServing, epoch);
+        return membership.leave(this::stopServing, true, epoch);
     }
 
     /// Lets the node resume an operation that has lost its driver.

@@ -1,0 +1,112 @@
+package io.helenus.engine.cluster;
+
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.gossip.ring.Ring;
+import java.util.Collection;
+import org.jspecify.annotations.Nullable;
+
+/// Checks topology operations against every replication that is in effect. During a [Relocation] a keyspace has two, and
+/// an acknowledged write may exist only on replicas of either: on an old replica until it has been streamed, or on the new
+/// replicas of a data centre that had none (`LOCAL_QUORUM`). A change of the ring streams for only one of the two.
+///
+/// | operation | during a replication change |
+/// |---|---|
+/// | bootstrap, decommission | waits before it begins; if it has begun, the replication change waits instead |
+/// | move | is refused |
+/// | removenode, replacement | goes first: its node is dead, and the replication change may be waiting for that node |
+/// | another replication change | takes its place, unless that drops a data centre which the first is adding |
+/// | cleanup | keeps the ranges of both replications ([io.helenus.engine.placement.OwnedRanges]) |
+///
+/// Each `require` method throws an [InvalidTransformationException] whose message is meant for the operator.
+public final class ReplicationChecks {
+    private ReplicationChecks() {}
+
+    /// What a bootstrap or decommission has to wait for before it begins; null if nothing.
+    static StagedChange.@Nullable Wait waitBefore(OperationKind operation, ClusterState state) {
+        if (state.relocations().isEmpty()) {
+            return null;
+        }
+        return new StagedChange.Wait(
+                "The %s waits until the replication change of keyspace %s has finished streaming; 'helenus node status' shows its progress"
+                        .formatted(operation, state.relocations().firstKey()));
+    }
+
+    /// @param action completes "Cannot …"
+    static void requireNoChange(ClusterState state, String action) {
+        if (!state.relocations().isEmpty()) {
+            throw new InvalidTransformationException(
+                    "Cannot %s while the replication of keyspace %s is changing; wait for that to finish"
+                            .formatted(action, state.relocations().firstKey()));
+        }
+    }
+
+    /// Refuses a decommission that would leave a keyspace short of replicas. Only the newest replications count, because
+    /// the decommission [waits][#waitBefore] until no other is in effect.
+    ///
+    /// @param isForced accepts fewer replicas than the replication factor, but not none
+    public static void requireDispensable(
+            ClusterState state, ClusterNode leaving, boolean isForced) {
+        Ring before = state.ring();
+        Ring after = before.without(leaving.hostId());
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            ReplicationParams replication = keyspace.replication();
+            if (!SchemaNames.isSystem(keyspace.name())
+                    && !keyspace.tables().isEmpty()
+                    && replication.strategy() != ReplicationParams.Strategy.LOCAL
+                    && OperationChecks.hasReplicas(before, replication)
+                    && !OperationChecks.hasReplicas(after, replication)) {
+                throw new InvalidTransformationException(
+                        "Node %s has the last replica of keyspace %s, whose data would be lost: add a node to its data centre, replicate the keyspace to another one, or drop it"
+                                .formatted(leaving, keyspace.name()));
+            }
+        }
+        ReplicaShortage shortage = isForced ? null : ReplicaShortage.without(leaving, state);
+        if (shortage != null) {
+            throw new InvalidTransformationException(shortage.toString());
+        }
+    }
+
+    /// Refuses a replication change that would abandon the writes of a data centre, because no streaming would read them
+    /// from there.
+    ///
+    /// @param served the replication whose replicas serve reads
+    /// @param latest the replication that is being replaced; `served` unless a change is in progress
+    static void requireNoAbandonedWrites(
+            Collection<ClusterNode> nodes,
+            ReplicationParams served,
+            ReplicationParams latest,
+            KeyspaceSchema wanted) {
+        for (ClusterNode node : nodes) {
+            String datacenter = node.location().dataCenter();
+            if (replicatesTo(served, datacenter)) {
+                continue;
+            }
+            boolean isWanted = replicatesTo(wanted.replication(), datacenter);
+            if (!isWanted && replicatesTo(latest, datacenter) && node.state().ownsRanges()) {
+                throw new InvalidTransformationException(
+                        "The previous replication change of keyspace %s is still adding data centre %s, which may have the only copies of some writes: wait for that to finish, or remove the nodes of %s if they are lost"
+                                .formatted(wanted.name(), datacenter, datacenter));
+            }
+            if (isWanted
+                    && wanted.replication().factorByDatacenter().containsKey(datacenter)
+                    && node.state() == NodeState.LEAVING
+                    && nodes.stream().noneMatch(other -> staysIn(other, datacenter))) {
+                throw new InvalidTransformationException(
+                        "Keyspace %s cannot be replicated to data centre %s, whose last node %s is leaving: abort that, or add a node there"
+                                .formatted(wanted.name(), datacenter, node));
+            }
+        }
+    }
+
+    private static boolean replicatesTo(ReplicationParams replication, String datacenter) {
+        return replication.strategy() == ReplicationParams.Strategy.SIMPLE
+                || replication.factorByDatacenter().getOrDefault(datacenter, 0) > 0;
+    }
+
+    private static boolean staysIn(ClusterNode node, String datacenter) {
+        return node.location().dataCenter().equals(datacenter)
+                && (node.state() == NodeState.NORMAL || node.state() == NodeState.ARRIVED);
+    }
+}
