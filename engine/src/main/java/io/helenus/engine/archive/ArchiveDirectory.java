@@ -74,20 +74,21 @@ public final class ArchiveDirectory {
     }
 
     void save(Catalog catalog) throws IOException {
-        replace(CATALOG, catalog.encode());
+        replace(CATALOG, catalog.toEnvelope());
     }
 
     void save(UUID timeline, String location, Progress progress) throws IOException {
         replace(
                 PROGRESS,
-                new ClusterOutput()
-                        .uuid(timeline)
-                        .text(location)
-                        .i64(progress.position())
-                        .i64(progress.logEnd())
-                        .i64(progress.arrival())
-                        .i64(progress.through())
-                        .toBytes());
+                Envelope.wrap(
+                        new ClusterOutput()
+                                .uuid(timeline)
+                                .text(location)
+                                .i64(progress.position())
+                                .i64(progress.logEnd())
+                                .i64(progress.arrival())
+                                .i64(progress.through())
+                                .toBytes()));
     }
 
     /// Makes the next start begin a new timeline, unless progress is saved before.
@@ -107,12 +108,12 @@ public final class ArchiveDirectory {
         }
     }
 
-    private void replace(String name, byte[] content) throws IOException {
+    private void replace(String name, ByteBuffer envelope) throws IOException {
         Path temporary = directory.resolve(name + ".tmp");
         files.createDirectories(directory);
         files.delete(temporary);
         try (BlockFile file = files.create(temporary)) {
-            file.write(Envelope.wrap(content));
+            file.write(envelope);
             file.force();
         }
         files.move(temporary, directory.resolve(name));

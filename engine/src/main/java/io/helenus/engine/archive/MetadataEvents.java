@@ -1,6 +1,7 @@
 package io.helenus.engine.archive;
 
 import io.helenus.engine.archive.format.ArchiveEvent;
+import io.helenus.engine.archive.format.ArchiveEvent.ClusterPart;
 import io.helenus.engine.archive.format.ArchiveEvent.Definition;
 import io.helenus.engine.archive.format.ArchiveEvent.KeyspaceDrop;
 import io.helenus.engine.archive.format.ArchiveEvent.Members;
@@ -8,12 +9,15 @@ import io.helenus.engine.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.archive.format.ArchiveEvent.TableGap;
 import io.helenus.engine.archive.format.Catalog;
+import io.helenus.engine.archive.format.ClusterDefinitions;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.placement.OwnedRanges;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.transfer.RangeSet;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +35,7 @@ final class MetadataEvents {
     // dropped.
     private final Map<UUID, Definition> tables = new LinkedHashMap<>();
     private final Map<String, RangeSet> keyspaces = new LinkedHashMap<>();
+    private final Map<ClusterDefinitions.Key, ByteBuffer> parts = new LinkedHashMap<>();
     private List<UUID> members = List.of();
 
     private MetadataEvents(Catalog catalog, ClusterState state, long time) {
@@ -44,6 +49,8 @@ final class MetadataEvents {
                 case Ranges ranges -> keyspaces.put(ranges.keyspace(), ranges.ranges());
                 case KeyspaceDrop drop -> keyspaces.remove(drop.keyspace());
                 case Members known -> members = known.hosts();
+                case ClusterPart part when part.isDrop() -> parts.remove(part.key());
+                case ClusterPart part -> parts.put(part.key(), part.content());
                 default -> {}
             }
         }
@@ -70,7 +77,25 @@ final class MetadataEvents {
         }
         tables.keySet().forEach(id -> added.add(new TableDrop(time, id, state.epoch())));
         keyspaces.keySet().forEach(name -> added.add(new KeyspaceDrop(time, name)));
+        // Below that level, a node of an earlier release may have to read this catalog.
+        if (state.featureLevel() >= FeatureLevel.SIX) {
+            compareParts();
+        }
         return added;
+    }
+
+    private void compareParts() {
+        ClusterDefinitions.of(state)
+                .split()
+                .forEach((key, content) -> {
+                    if (!content.equals(parts.remove(key))) {
+                        added.add(new ClusterPart(time, state.epoch(), key, content));
+                    }
+                });
+        parts.keySet()
+                .forEach(key ->
+                        added.add(
+                                new ClusterPart(time, state.epoch(), key, ByteBuffer.allocate(0))));
     }
 
     /// A node that hands a range over stays complete while it still gets the writes. Counting that time makes the old

@@ -1,15 +1,19 @@
 package io.helenus.engine.archive;
 
 import io.helenus.commitlog.CommitLog;
+import io.helenus.engine.archive.format.ArchiveEvent.Cleanup;
 import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
 import io.helenus.engine.archive.format.Catalog;
 import io.helenus.engine.archive.format.TimelineId;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.storage.ArrivalMarks;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.UnloggedChanges;
+import io.helenus.engine.transfer.RangeSet;
+import io.helenus.gossip.ring.TokenRange;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +22,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -208,6 +213,30 @@ final class Recorder implements UnloggedChanges {
         TableStatus status = current == null ? null : statusOf(current, table);
         if (current != null && status != null && status.base() != null) {
             current.recordFiles(FileSet.Kind.IMPORT, table, added, 0, Long.MAX_VALUE);
+        }
+    }
+
+    /// The ranges are computed under the lock, so an import for a range that is pending by now comes after the event.
+    @Override
+    public synchronized void cleaning(TableStore table, Supplier<List<Tokens>> kept) {
+        Timeline current = timeline;
+        ClusterState known = state;
+        if (current == null
+                || known == null
+                || known.featureLevel() < FeatureLevel.SIX
+                || statusOf(current, table) == null) {
+            return;
+        }
+        long position = log.position();
+        RangeSet removed =
+                new RangeSet(
+                                kept.get().stream()
+                                        .map(tokens -> new TokenRange(tokens.start(), tokens.end()))
+                                        .toList())
+                        .complement();
+        if (!removed.isEmpty()) {
+            current.record(
+                    time -> List.of(new Cleanup(time, table.name().id(), position, removed)));
         }
     }
 

@@ -1,6 +1,8 @@
 package io.helenus.engine.archive;
 
 import io.helenus.engine.archive.format.ArchiveEvent;
+import io.helenus.engine.archive.format.ArchiveEvent.Cleanup;
+import io.helenus.engine.archive.format.ArchiveEvent.ClusterPart;
 import io.helenus.engine.archive.format.ArchiveEvent.Definition;
 import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
@@ -69,8 +71,9 @@ final class Retention {
                 superseded.add(drop.keyspace());
                 yield true;
             }
+            case ClusterPart part -> !superseded.add(part.key()) || part.isDrop();
             case Downtime _ -> true;
-            case FileSet _, TableGap _, TableDrop _ -> false;
+            case FileSet _, TableGap _, TableDrop _, Cleanup _ -> false;
         };
     }
 }

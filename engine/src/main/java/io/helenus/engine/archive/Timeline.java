@@ -145,6 +145,7 @@ final class Timeline {
                         kind,
                         position,
                         table.truncatedAtMicros() / 1_000,
+                        0,
                         List.of(),
                         List.of());
         try {

@@ -10,7 +10,7 @@
 /// | class | job | thread |
 /// |---|---|---|
 /// | `Archiver` | entry point: schedules the workers; metrics | any |
-/// | `Recorder`, `MetadataEvents` | turn truncations, imports and cluster states into events | the one that makes the change |
+/// | `Recorder`, `MetadataEvents` | turn truncations, imports, cleanups and cluster states into events | the one that makes the change |
 /// | `Timeline`, `ArchiveDirectory` | keep events and progress durable | any |
 /// | `LogUploader` | uploads catalog, log chunks and head | log worker |
 /// | `FileUploader` | uploads SSTables | import worker, base worker |

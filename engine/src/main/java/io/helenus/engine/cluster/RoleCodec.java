@@ -7,6 +7,7 @@ import io.helenus.engine.auth.Role;
 import io.helenus.engine.auth.RoleCatalog;
 import io.helenus.engine.auth.RoleChange;
 import io.helenus.engine.auth.ServiceLevel;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +43,19 @@ public final class RoleCodec {
 
     /// The bytes that a catalog takes in the cluster state.
     public static int size(RoleCatalog catalog) {
-        return write(new ClusterOutput(), catalog).toBytes().length;
+        return encode(catalog).length;
+    }
+
+    public static byte[] encode(RoleCatalog catalog) {
+        return write(new ClusterOutput(), catalog).toBytes();
+    }
+
+    /// @throws ClusterFormatException if the bytes are not a catalog
+    public static RoleCatalog decode(ByteBuffer bytes) {
+        ClusterInput in = new ClusterInput(bytes);
+        RoleCatalog catalog = readCatalog(in);
+        in.expectEnd();
+        return catalog;
     }
 
     static ClusterOutput write(ClusterOutput out, RoleCatalog catalog) {

@@ -496,6 +496,7 @@ public final class CompactionManager implements Compactions {
 
     @Override
     public CompletableFuture<Outcome> cleanup(TableStore table, OwnedTokens kept) {
+        table.engine().unloggedChanges().cleaning(table, () -> kept.tokensOf(table));
         return ask(Kind.CLEANUP, table, state -> planMaker.cleanup(state, kept.of(table)));
     }
 

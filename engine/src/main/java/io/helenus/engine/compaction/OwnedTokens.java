@@ -1,6 +1,7 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.UnloggedChanges;
 import java.util.List;
 
 /// Which part of a table belongs to this node.
@@ -21,4 +22,11 @@ public interface OwnedTokens {
 
     /// Ascending, none overlapping another one.
     List<Range> of(TableStore table);
+
+    /// The same ranges, as the storage engine names them.
+    default List<UnloggedChanges.Tokens> tokensOf(TableStore table) {
+        return of(table).stream()
+                .map(range -> new UnloggedChanges.Tokens(range.start(), range.end()))
+                .toList();
+    }
 }

@@ -1,6 +1,8 @@
 package io.helenus.engine.storage;
 
 import java.util.Collection;
+import java.util.List;
+import java.util.function.Supplier;
 
 /// Learns of the changes to a table's content that the commit log does not record, before they are acknowledged. The
 /// table's SSTables do not change during a call. A call may do local I/O, and must not throw.
@@ -12,7 +14,13 @@ public interface UnloggedChanges {
 
                 @Override
                 public void importing(TableStore table, Collection<SSTable> added) {}
+
+                @Override
+                public void cleaning(TableStore table, Supplier<List<Tokens>> kept) {}
             };
+
+    /// The tokens after `start`, up to and including `end`.
+    record Tokens(long start, long end) {}
 
     /// The table has been created or truncated. Its content is its SSTables and the log after
     /// [TableStore#flushedPosition].
@@ -20,4 +28,7 @@ public interface UnloggedChanges {
 
     /// SSTables of a bulk load, an import or streaming are about to enter the manifest.
     void importing(TableStore table, Collection<SSTable> added);
+
+    /// A cleanup is about to remove all rows outside some token ranges. Unlike the other calls, it may run during an import.
+    void cleaning(TableStore table, Supplier<List<Tokens>> kept);
 }

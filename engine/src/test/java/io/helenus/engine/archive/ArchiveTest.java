@@ -7,9 +7,11 @@ import io.helenus.engine.Helenus;
 import io.helenus.engine.archive.read.ArchivePart;
 import io.helenus.engine.archive.read.ArchiveReader;
 import io.helenus.engine.archive.read.ArchivedTable;
+import io.helenus.engine.archive.read.ClusterPoint;
 import io.helenus.engine.archive.read.NotRestorableException;
 import io.helenus.engine.archive.read.RestorePoint;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.schema.Schema;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.model.ByteWriter;
@@ -374,6 +376,37 @@ class ArchiveTest {
         start("data");
         assertThat(keysAt(now)).containsExactly(1);
         assertThat(keysAt(now.plus(Duration.ofDays(1)))).containsExactly(1, 2);
+        ClusterPoint cluster = reader().resolveCluster(null, null, _ -> true);
+        assertThat(cluster.tables()).singleElement().hasToString("ks.t");
+        assertThat(cluster.warnings())
+                .singleElement()
+                .asString()
+                .contains("lacks materialized views, roles");
+    }
+
+    @Test
+    void recordsTheDefinitionsOfTheClusterOverTime() throws Exception {
+        startWithTable();
+        Instant before = tick();
+        execute(
+                "CREATE KEYSPACE bare WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}");
+        execute("CREATE TYPE bare.size (w int)");
+        execute(
+                "CREATE MATERIALIZED VIEW ks.by_v AS SELECT * FROM ks.t WHERE v IS NOT NULL AND k IS NOT NULL PRIMARY KEY (v, k)");
+        Instant created = tick();
+        execute("DROP MATERIALIZED VIEW ks.by_v");
+        execute("DROP KEYSPACE bare");
+        archiveNow();
+
+        assertThat(schemaAt(before).keyspaces()).containsOnlyKeys("ks");
+        assertThat(schemaAt(created).table("ks", "by_v")).isNotNull();
+        assertThat(Objects.requireNonNull(schemaAt(created).keyspace("bare")).types())
+                .containsOnlyKeys("size");
+        assertThat(schemaAt(null)).isEqualTo(schemaAt(before));
+    }
+
+    private Schema schemaAt(@Nullable Instant moment) throws IOException, NotRestorableException {
+        return reader().resolveCluster(null, moment, _ -> true).definitions().schema();
     }
 
     private Path store() {

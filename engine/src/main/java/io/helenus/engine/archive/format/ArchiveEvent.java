@@ -66,6 +66,7 @@ public sealed interface ArchiveEvent {
     /// @param id names the reference that keeps the objects
     /// @param position of a base: the commit log after it holds the rest of the table
     /// @param truncatedAt of a base: the time of the table's last truncation; 0 for never
+    /// @param incarnation of the table that has the files
     /// @param pending the files that wait for their upload; all or none
     /// @param objects the files after their upload
     record FileSet(
@@ -75,6 +76,7 @@ public sealed interface ArchiveEvent {
             Kind kind,
             long position,
             long truncatedAt,
+            long incarnation,
             List<PendingFile> pending,
             List<StoredObject> objects)
             implements OfTable {
@@ -101,11 +103,13 @@ public sealed interface ArchiveEvent {
         }
 
         public FileSet withPending(List<PendingFile> files) {
-            return new FileSet(time, table, id, kind, position, truncatedAt, files, List.of());
+            return new FileSet(
+                    time, table, id, kind, position, truncatedAt, incarnation, files, List.of());
         }
 
         public FileSet uploadedAs(List<StoredObject> stored) {
-            return new FileSet(time, table, id, kind, position, truncatedAt, List.of(), stored);
+            return new FileSet(
+                    time, table, id, kind, position, truncatedAt, incarnation, List.of(), stored);
         }
     }
 
@@ -114,6 +118,21 @@ public sealed interface ArchiveEvent {
 
     /// The timeline lacks changes to a table from this time until its next base.
     record TableGap(long time, UUID table, String cause) implements OfTable {}
+
+    /// A cleanup has removed the rows that the table had in some token ranges, without tombstones.
+    ///
+    /// @param position of the commit log at that time
+    record Cleanup(long time, UUID table, long position, RangeSet removed) implements OfTable {}
+
+    /// A part of the [ClusterDefinitions] was created, altered or dropped, or was there when the timeline began.
+    ///
+    /// @param content empty if it was dropped
+    record ClusterPart(long time, long epoch, ClusterDefinitions.Key key, ByteBuffer content)
+            implements ArchiveEvent {
+        public boolean isDrop() {
+            return !content.hasRemaining();
+        }
+    }
 
     /// The token ranges of a keyspace of which the node is a complete replica from this time on.
     record Ranges(long time, String keyspace, RangeSet ranges) implements ArchiveEvent {}

@@ -130,7 +130,7 @@ public final class ArchiveStore {
     }
 
     public void put(Catalog catalog) throws IOException {
-        int _ = put(catalog.timeline().prefix() + CATALOG, Envelope.wrap(catalog.encode()));
+        int _ = put(catalog.timeline().prefix() + CATALOG, catalog.toEnvelope());
     }
 
     /// Finishes and uploads a chunk.

@@ -1,5 +1,6 @@
 package io.helenus.engine.archive.format;
 
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,8 +41,9 @@ public record Catalog(
                                 Collectors.toList()));
     }
 
-    public byte[] encode() {
-        return CatalogCodec.encode(this);
+    /// The catalog in its envelope, of the lowest version that can hold its events.
+    public ByteBuffer toEnvelope() {
+        return Envelope.wrap(CatalogCodec.encode(this), CatalogCodec.formatVersion(this));
     }
 
     public static Catalog decode(byte[] bytes) {

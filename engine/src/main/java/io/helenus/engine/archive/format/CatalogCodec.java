@@ -1,5 +1,7 @@
 package io.helenus.engine.archive.format;
 
+import io.helenus.engine.archive.format.ArchiveEvent.Cleanup;
+import io.helenus.engine.archive.format.ArchiveEvent.ClusterPart;
 import io.helenus.engine.archive.format.ArchiveEvent.Definition;
 import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
@@ -29,6 +31,9 @@ final class CatalogCodec {
     private static final int KEYSPACE_DROP = 6;
     private static final int MEMBERS = 7;
     private static final int DOWNTIME = 8;
+    private static final int INCARNATION_FILE_SET = 9;
+    private static final int CLEANUP = 10;
+    private static final int CLUSTER_PART = 11;
     private static final int TEXT_BYTES_MAX = 0xffff;
 
     private final ClusterInput in;
@@ -63,7 +68,9 @@ final class CatalogCodec {
                             .bytes(e.schema());
             case TableDrop e -> out.u8(TABLE_DROP).uuid(e.table()).i64(e.epoch());
             case FileSet e ->
-                    out.u8(FILE_SET)
+                    (e.incarnation() == 0
+                                    ? out.u8(FILE_SET)
+                                    : out.u8(INCARNATION_FILE_SET).i64(e.incarnation()))
                             .uuid(e.table())
                             .uuid(e.id())
                             .u8(e.kind().ordinal())
@@ -82,13 +89,37 @@ final class CatalogCodec {
             case Ranges e ->
                     out.u8(RANGES)
                             .text(e.keyspace())
-                            .list(
-                                    e.ranges().ranges(),
-                                    (_, range) -> out.i64(range.left()).i64(range.right()));
+                            .list(e.ranges().ranges(), CatalogCodec::writeRange);
             case KeyspaceDrop e -> out.u8(KEYSPACE_DROP).text(e.keyspace());
             case Members e -> out.u8(MEMBERS).i64(e.epoch()).list(e.hosts(), ClusterOutput::uuid);
+            case Cleanup e ->
+                    out.u8(CLEANUP)
+                            .uuid(e.table())
+                            .i64(e.position())
+                            .list(e.removed().ranges(), CatalogCodec::writeRange);
+            case ClusterPart e ->
+                    out.u8(CLUSTER_PART)
+                            .i64(e.epoch())
+                            .u8(e.key().kind().ordinal())
+                            .text(e.key().name())
+                            .bytes(e.content());
             case Downtime e -> out.u8(DOWNTIME).i64(e.since());
         }
+    }
+
+    private static void writeRange(ClusterOutput out, TokenRange range) {
+        out.i64(range.left()).i64(range.right());
+    }
+
+    /// The lowest version of the envelope whose readers know all events of a catalog.
+    static int formatVersion(Catalog catalog) {
+        return catalog.events().stream()
+                        .anyMatch(event ->
+                                event instanceof Cleanup
+                                        || event instanceof ClusterPart
+                                        || (event instanceof FileSet set && set.incarnation() != 0))
+                ? Envelope.VERSION
+                : Envelope.FIRST_VERSION;
     }
 
     static Catalog decode(byte[] bytes) {
@@ -121,27 +152,40 @@ final class CatalogCodec {
                             in.flag("a flag"),
                             in.bytes("a schema", Integer.MAX_VALUE));
             case TABLE_DROP -> new TableDrop(time, id(), number());
-            case FILE_SET ->
-                    new FileSet(
+            case FILE_SET -> fileSet(time, 0);
+            case INCARNATION_FILE_SET -> fileSet(time, number());
+            case CLEANUP -> new Cleanup(time, id(), number(), ranges());
+            case CLUSTER_PART ->
+                    new ClusterPart(
                             time,
-                            id(),
-                            id(),
-                            FileSet.Kind.values()[in.u8("a kind")],
                             number(),
-                            number(),
-                            list(() -> new PendingFile(number(), number(), (int) number())),
-                            list(() -> new StoredObject(text(), number())));
+                            new ClusterDefinitions.Key(
+                                    ClusterDefinitions.Kind.values()[in.u8("a kind")], text()),
+                            in.bytes("a definition", Integer.MAX_VALUE));
             case TABLE_GAP -> new TableGap(time, id(), text());
-            case RANGES ->
-                    new Ranges(
-                            time,
-                            text(),
-                            new RangeSet(list(() -> new TokenRange(number(), number()))));
+            case RANGES -> new Ranges(time, text(), ranges());
             case KEYSPACE_DROP -> new KeyspaceDrop(time, text());
             case MEMBERS -> new Members(time, number(), list(this::id));
             case DOWNTIME -> new Downtime(time, number());
             default -> throw in.wrong("has an event of the unknown type " + type);
         };
+    }
+
+    private FileSet fileSet(long time, long incarnation) {
+        return new FileSet(
+                time,
+                id(),
+                id(),
+                FileSet.Kind.values()[in.u8("a kind")],
+                number(),
+                number(),
+                incarnation,
+                list(() -> new PendingFile(number(), number(), (int) number())),
+                list(() -> new StoredObject(text(), number())));
+    }
+
+    private RangeSet ranges() {
+        return new RangeSet(list(() -> new TokenRange(number(), number())));
     }
 
     private long number() {

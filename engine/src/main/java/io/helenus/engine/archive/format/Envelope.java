@@ -11,7 +11,8 @@ import net.jpountz.lz4.LZ4Compressor;
 /// Gives the archive's objects and local files a version and a checksum, and compresses them. Stateless.
 public final class Envelope {
     private static final int MAGIC = 0x48415243; // "HARC"
-    private static final int VERSION = 1;
+    static final int FIRST_VERSION = 1;
+    static final int VERSION = 2;
     private static final int CRC_AT = 4;
     private static final int VERSION_AT = 8;
     private static final int LENGTH_AT = 12;
@@ -23,15 +24,19 @@ public final class Envelope {
     private Envelope() {}
 
     public static ByteBuffer wrap(byte[] content) {
+        return wrap(content, FIRST_VERSION);
+    }
+
+    static ByteBuffer wrap(byte[] content, int version) {
         byte[] array = new byte[HEADER_BYTES + content.length];
         System.arraycopy(content, 0, array, HEADER_BYTES, content.length);
-        return wrapInPlace(array, array.length);
+        return wrapInPlace(array, array.length, version);
     }
 
     /// Compresses only if a sample shrinks by a third: otherwise LZ4 costs more CPU time than the upload of what it saves.
     ///
     /// @param array has the content from [#HEADER_BYTES] up to `end`; the result may share it
-    static ByteBuffer wrapInPlace(byte[] array, int end) {
+    static ByteBuffer wrapInPlace(byte[] array, int end, int version) {
         int length = end - HEADER_BYTES;
         int sampleBytes = Math.min(length, SAMPLE_BYTES);
         ByteBuffer out;
@@ -40,7 +45,7 @@ public final class Envelope {
         } else {
             out = compress(array, length).putInt(LENGTH_AT, length);
         }
-        out.putInt(0, MAGIC).putInt(VERSION_AT, VERSION);
+        out.putInt(0, MAGIC).putInt(VERSION_AT, version);
         return out.putInt(CRC_AT, checksum(out.array(), out.limit()));
     }
 
@@ -62,10 +67,11 @@ public final class Envelope {
         if (header.getInt(CRC_AT) != checksum(stored, stored.length)) {
             throw new IOException("%s is damaged: its checksum is wrong".formatted(name));
         }
-        if (header.getInt(VERSION_AT) != VERSION) {
+        int version = header.getInt(VERSION_AT);
+        if (version < FIRST_VERSION || version > VERSION) {
             throw new IOException(
-                    "%s has format version %d, but this release reads only version %d"
-                            .formatted(name, header.getInt(VERSION_AT), VERSION));
+                    "%s has format version %d, but this release reads only versions %d to %d"
+                            .formatted(name, version, FIRST_VERSION, VERSION));
         }
         try {
             if (header.getInt(LENGTH_AT) == UNCOMPRESSED) {

@@ -70,6 +70,6 @@ public final class LogChunkWriter {
     /// @param to the position where the next chunk begins
     ByteBuffer finish(long to) {
         out.writeByte(END).writeLong(to);
-        return Envelope.wrapInPlace(out.array(), out.length());
+        return Envelope.wrapInPlace(out.array(), out.length(), Envelope.FIRST_VERSION);
     }
 }

@@ -54,10 +54,11 @@ public record ArchiveParts(
     List<ArchivePart> of(ReplicaState replica) throws IOException {
         Tokens tokens = new Tokens(replica.ranges().ranges());
         List<ArchivePart> parts = new ArrayList<>();
-        replica.files().stream()
-                .flatMap(set -> set.objects().stream())
-                .distinct()
-                .forEach(object -> parts.add(new SSTablePart(this, replica, object, tokens)));
+        replica.objects()
+                .forEach((object, ranges) ->
+                        parts.add(
+                                new SSTablePart(
+                                        this, replica, object, new Tokens(ranges.ranges()))));
         long position = replica.base().position();
         long logEnd = replica.timeline().head().logEnd();
         if (position >= logEnd) {
@@ -137,7 +138,8 @@ public record ArchiveParts(
                     entry -> {
                         if (entry.position() > base.position()
                                 && entry.table().equals(base.table())
-                                && tokens.contains(token(entry))) {
+                                && tokens.contains(token(entry))
+                                && !replica.isRemoved(entry, token(entry))) {
                             sink.mutation(entry.array(), entry.offset(), entry.length());
                         }
                     };

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the archive of a location, and needs nothing else: the clusters that wrote it may be gone. Any thread; every
 /// method blocks.
@@ -44,6 +46,47 @@ public final class ArchiveReader {
     /// All tables of all clusters, also dropped ones.
     public List<ArchivedTable> tables() throws IOException {
         return histories(new ArrayList<>()).stream().map(TableHistory::describe).toList();
+    }
+
+    /// A cluster at a moment.
+    ///
+    /// @param cluster null if the location leaves no doubt
+    /// @param moment null for the latest one
+    /// @param selected the tables that must be restorable
+    public ClusterPoint resolveCluster(
+            @Nullable UUID cluster, @Nullable Instant moment, Predicate<TableSchema> selected)
+            throws IOException, NotRestorableException {
+        List<String> unreadable = new ArrayList<>();
+        List<ClusterHistory> all = clusters(unreadable);
+        List<ClusterHistory> eligible =
+                all.stream().filter(each -> cluster == null || each.id().equals(cluster)).toList();
+        try {
+            if (eligible.isEmpty()) {
+                throw new NotRestorableException(
+                        all.isEmpty()
+                                ? "There is no readable archive in " + store.location()
+                                : "There is no archive of cluster %s; the clusters are %s"
+                                        .formatted(cluster, all));
+            }
+            ClusterChoice choice = new ClusterChoice(eligible, ownCluster.get(), selected);
+            ClusterPoint point =
+                    moment == null ? choice.latest() : choice.at(moment.toEpochMilli());
+            if (moment == null && cluster == null && !unreadable.isEmpty()) {
+                throw new NotRestorableException(
+                        "The latest moment is unknown; with --cluster %s it is %s"
+                                .formatted(point.cluster(), point.moment()));
+            }
+            point.warnings().addAll(unreadable);
+            return point;
+        } catch (NotRestorableException e) {
+            if (unreadable.isEmpty()) {
+                throw e;
+            }
+            NotRestorableException explained =
+                    new NotRestorableException(e.getMessage() + ". " + unreadable.getFirst());
+            explained.initCause(e);
+            throw explained;
+        }
     }
 
     /// The table that had a name at a moment, with all that arrived in or before the moment's millisecond.
@@ -142,11 +185,15 @@ public final class ArchiveReader {
         return text;
     }
 
+    private List<TableHistory> histories(List<String> unreadable) throws IOException {
+        return clusters(unreadable).stream().flatMap(cluster -> cluster.tables().stream()).toList();
+    }
+
     /// @param unreadable gets a message for each timeline that is damaged or has an unknown key, which must not hide
     ///     the others
-    private List<TableHistory> histories(List<String> unreadable) throws IOException {
+    private List<ClusterHistory> clusters(List<String> unreadable) throws IOException {
         Map<TimelineId, Catalog> read = new LinkedHashMap<>();
-        List<TableHistory> tables = new ArrayList<>();
+        List<ClusterHistory> found = new ArrayList<>();
         for (UUID cluster : store.clusters()) {
             Map<TimelineId, Head> heads = new LinkedHashMap<>();
             for (TimelineId id : store.timelines(cluster)) {
@@ -168,10 +215,12 @@ public final class ArchiveReader {
             }
             List<StoredTimeline> timelines = new ArrayList<>();
             heads.forEach((id, head) -> timelines.add(timeline(id, head, read)));
-            tables.addAll(TableHistory.allOf(timelines));
+            if (!timelines.isEmpty()) {
+                found.add(new ClusterHistory(cluster, timelines));
+            }
         }
         catalogs = read;
-        return tables;
+        return found;
     }
 
     private Catalog catalog(TimelineId id, Head head) throws IOException {

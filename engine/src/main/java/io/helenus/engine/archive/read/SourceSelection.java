@@ -21,16 +21,26 @@ record SourceSelection(List<ReplicaState> sources, List<String> warnings) {
         long truncatedAt =
                 states.stream().mapToLong(state -> state.base().truncatedAt()).max().orElse(0);
         long dropEpoch = table.lastDropEpoch(moment);
+        long incarnation =
+                states.stream().mapToLong(state -> state.base().incarnation()).max().orElse(0);
         List<ReplicaState> sources = new ArrayList<>();
         for (ReplicaState state : states) {
-            // TRUNCATE needs all nodes, so only an archive that ends early can lack one.
+            // A TRUNCATE without an incarnation needs all nodes, so only an archive that ends early
+            // can lack one.
             boolean isObsolete =
                     state.through() < moment
                             && (!members.contains(state.host())
-                                    || truncatedAt > state.through() - TRUNCATION_SPREAD_MILLIS
+                                    || (incarnation == 0
+                                            && truncatedAt
+                                                    > state.through() - TRUNCATION_SPREAD_MILLIS)
                                     || hasNewerState(state, states));
-            if (!isObsolete && dropEpoch <= state.epoch()) {
-                sources.add(state);
+            if (!isObsolete
+                    && dropEpoch <= state.epoch()
+                    && state.base().incarnation() == incarnation) {
+                sources.add(
+                        members.contains(state.host())
+                                ? state
+                                : withoutRangesOf(members, state, states));
             }
         }
         long graceMillis = TimeUnit.SECONDS.toMillis(gcGraceSeconds);
@@ -40,6 +50,18 @@ record SourceSelection(List<ReplicaState> sources, List<String> warnings) {
                         .filter(state -> !state.ranges().isEmpty())
                         .toList(),
                 warnings(members, states, moment));
+    }
+
+    /// A removed node that still runs gets no more tombstones, so it counts only until its successors have its ranges.
+    private static ReplicaState withoutRangesOf(
+            List<UUID> members, ReplicaState removed, List<ReplicaState> all) {
+        return removed.within(
+                all.stream()
+                        .filter(state ->
+                                members.contains(state.host())
+                                        && state.through() == removed.through())
+                        .map(ReplicaState::ranges)
+                        .reduce(removed.ranges(), RangeSet::minus));
     }
 
     private static boolean hasNewerState(ReplicaState state, List<ReplicaState> all) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.archive.read;
 
+import io.helenus.engine.archive.format.ArchiveEvent.ClusterPart;
 import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.archive.format.Catalog;
@@ -12,11 +13,13 @@ import java.util.stream.Collectors;
 /// A timeline as it was read from the store.
 ///
 /// @param end the last moment that it has
+/// @param completeSince from when on its catalog has cleanups and all definitions; [Long#MAX_VALUE] for never
 /// @param ranges by keyspace, oldest first
 record StoredTimeline(
         Head head,
         Catalog catalog,
         long end,
+        long completeSince,
         Map<String, List<Ranges>> ranges,
         List<Downtime> downtimes) {
     static StoredTimeline of(Head head, Catalog catalog, long end) {
@@ -24,8 +27,22 @@ record StoredTimeline(
                 head,
                 catalog,
                 end,
+                catalog.events(ClusterPart.class)
+                        .mapToLong(ClusterPart::time)
+                        .findFirst()
+                        .orElse(Long.MAX_VALUE),
                 catalog.events(Ranges.class).collect(Collectors.groupingBy(Ranges::keyspace)),
                 catalog.events(Downtime.class).toList());
+    }
+
+    /// The moment or, if the node was down then, a time at which it was still running.
+    long lastUp(long moment) {
+        for (Downtime down : downtimes) {
+            if (down.since() < moment && moment < down.time()) {
+                return down.since();
+            }
+        }
+        return moment;
     }
 
     TimelineId id() {

@@ -9,10 +9,12 @@ import io.helenus.engine.archive.format.ArchiveEvent.SchemaEvent;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.archive.read.ArchivedTable.Gap;
 import io.helenus.engine.archive.read.ArchivedTable.Window;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.transfer.RangeSet;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -198,7 +200,33 @@ final class TableHistory {
         return windows;
     }
 
-    private boolean isRestorable(long moment) {
+    boolean is(TableSchema table) {
+        return key.equals(new Key(table.keyspace(), table.name(), table.id()));
+    }
+
+    /// Whether, for every token range, the archives that reach a moment include a member of each quorum.
+    boolean meetsEveryQuorum(long moment) {
+        List<UUID> complete =
+                statesAt(moment).stream()
+                        .filter(state -> state.through() == moment)
+                        .map(ReplicaState::host)
+                        .toList();
+        Map<UUID, RangeSet> owned = new LinkedHashMap<>();
+        membersAt(moment).forEach(host -> owned.put(host, lastKnownRanges(host, moment)));
+        return owned.values().stream()
+                .flatMap(set -> set.ranges().stream())
+                .flatMapToLong(range -> LongStream.of(range.left() + 1, range.right()))
+                .distinct()
+                .allMatch(token ->
+                        owned.entrySet().stream()
+                                        .filter(each ->
+                                                ReplicaState.contains(each.getValue(), token))
+                                        .mapToInt(each -> complete.contains(each.getKey()) ? 1 : -1)
+                                        .sum()
+                                >= 0);
+    }
+
+    boolean isRestorable(long moment) {
         if (definitionAt(moment).filter(Definition::logged).isEmpty()) {
             return false;
         }

@@ -1,12 +1,13 @@
 package io.helenus.engine.archive.read;
 
 import io.helenus.engine.archive.format.ArchiveEvent;
+import io.helenus.engine.archive.format.ArchiveEvent.Cleanup;
 import io.helenus.engine.archive.format.ArchiveEvent.Definition;
-import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
 import io.helenus.engine.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.archive.format.ArchiveEvent.TableGap;
+import io.helenus.engine.archive.read.ReplicaState.Removal;
 import io.helenus.engine.transfer.RangeSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,7 @@ final class TableTimeline {
         long through = limit;
         long epoch = 0;
         List<FileSet> files = new ArrayList<>();
+        List<Removal> removals = new ArrayList<>();
         for (ArchiveEvent.OfTable event : events) {
             if (event.time() > limit) {
                 break;
@@ -53,10 +55,18 @@ final class TableTimeline {
             if (event instanceof FileSet set && set.isUploaded()) {
                 if (set.isBase()) {
                     files = new ArrayList<>(List.of(set));
+                    removals.clear();
                     through = limit;
                 } else if (!files.isEmpty() && through == limit) {
                     files.add(set);
                 }
+            } else if (event instanceof Cleanup cleanup && through == limit) {
+                removals.add(
+                        new Removal(
+                                cleanup.removed(),
+                                files.size(),
+                                cleanup.position(),
+                                Long.MAX_VALUE));
             } else if (event instanceof Definition definition) {
                 epoch = definition.epoch();
             } else if (event instanceof TableDrop || isFileSet(event, FileSet.Kind.RESET)) {
@@ -65,23 +75,52 @@ final class TableTimeline {
                 through = Math.min(through, event.time() - 1);
             }
         }
-        return files.isEmpty()
-                ? null
-                : new ReplicaState(
-                        timeline, epoch, files, through, lastUp(through), rangesAt(through));
+        if (files.isEmpty()) {
+            return null;
+        }
+        RangeSet owned = rangesAt(through);
+        removals.addAll(unrecordedCleanups(files, through));
+        removals.removeIf(removal -> removal.ranges().intersect(owned).isEmpty());
+        return new ReplicaState(
+                timeline,
+                epoch,
+                files,
+                removals,
+                through,
+                timeline.lastUp(through),
+                gainedAt(through),
+                owned);
+    }
+
+    /// Below feature level 6 a catalog has no cleanups. Each loss of a range then stands for the cleanup that follows it.
+    private List<Removal> unrecordedCleanups(List<FileSet> files, long moment) {
+        List<Removal> removals = new ArrayList<>();
+        for (int i = 1; i < ranges.size(); i++) {
+            long time = ranges.get(i).time();
+            if (time >= files.getFirst().time()
+                    && time <= moment
+                    && time < timeline.completeSince()) {
+                int older = (int) files.stream().filter(set -> set.time() <= time).count();
+                RangeSet lost = ranges.get(i - 1).ranges().minus(ranges.get(i).ranges());
+                removals.add(new Removal(lost, older, Long.MAX_VALUE, time));
+            }
+        }
+        return removals;
+    }
+
+    private long gainedAt(long moment) {
+        for (int i = ranges.size() - 1; i > 0; i--) {
+            Ranges change = ranges.get(i);
+            if (change.time() <= moment
+                    && !change.ranges().minus(ranges.get(i - 1).ranges()).isEmpty()) {
+                return change.time();
+            }
+        }
+        return Long.MIN_VALUE;
     }
 
     private static boolean isFileSet(ArchiveEvent event, FileSet.Kind kind) {
         return event instanceof FileSet set && set.kind() == kind;
-    }
-
-    private long lastUp(long moment) {
-        for (Downtime down : timeline.downtimes()) {
-            if (down.since() < moment && moment < down.time()) {
-                return down.since();
-            }
-        }
-        return moment;
     }
 
     private RangeSet rangesAt(long moment) {

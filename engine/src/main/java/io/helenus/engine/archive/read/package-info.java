@@ -4,6 +4,7 @@
 /// |---|---|
 /// | `TableTimeline` | one node's replica of a table at a moment (`ReplicaState`): last base, imports, log |
 /// | `TableHistory` | a table over all nodes: its definitions, windows and gaps |
+/// | `ClusterHistory`, `ClusterChoice` | a whole cluster at a moment (`ClusterPoint`), and its latest moment; which cluster is meant |
 /// | `SourceSelection` | which replicas are merged, and in which token ranges |
 /// | `ArchiveParts` | downloads and filters their SSTables and log chunks |
 /// | `TransactionPart` | adds the writes that complete the transactions of the moment |
@@ -13,13 +14,15 @@
 /// down then is complete once it has returned and uploaded the rest of its log, but it covers only the ranges in which
 /// all other replicas are complete too.
 ///
-/// Each replica contributes only the ranges that it owned. A stale replica is merged as far as it goes, except:
+/// Each replica contributes only the ranges that it owned, without the rows that a cleanup had removed: a node that
+/// regains a range never gets the tombstones that the others have purged meanwhile. A replica of an earlier incarnation
+/// of the table contributes nothing. A stale replica is merged as far as it goes, except:
 ///
 /// | case | what is left out |
 /// |---|---|
 /// | its node had been removed, or a later timeline of that node has the table | all of it |
 /// | the table was truncated or dropped after its state | all of it |
-/// | another replica has SSTables from more than `gc_grace_seconds` after its state | the ranges of that replica |
+/// | another replica has SSTables, or has gained ranges, more than `gc_grace_seconds` after its state | the ranges of that replica |
 ///
 /// # Transactions
 ///

@@ -3,6 +3,8 @@ package io.helenus.engine.archive.read;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.archive.format.ArchiveEvent;
+import io.helenus.engine.archive.format.ArchiveEvent.Cleanup;
+import io.helenus.engine.archive.format.ArchiveEvent.ClusterPart;
 import io.helenus.engine.archive.format.ArchiveEvent.Definition;
 import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
@@ -12,9 +14,11 @@ import io.helenus.engine.archive.format.ArchiveEvent.Ranges;
 import io.helenus.engine.archive.format.ArchiveEvent.TableDrop;
 import io.helenus.engine.archive.format.ArchiveEvent.TableGap;
 import io.helenus.engine.archive.format.Catalog;
+import io.helenus.engine.archive.format.ClusterDefinitions;
 import io.helenus.engine.archive.format.Head;
 import io.helenus.engine.archive.format.TimelineId;
 import io.helenus.engine.archive.read.ArchivedTable.Window;
+import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.transfer.RangeSet;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -134,6 +138,77 @@ class SourceSelectionTest {
         assertThat(sourcesAt(table, 60)).isEqualTo(Map.of(A, LOW, B, HIGH));
     }
 
+    @Test
+    void replicaThatHasMissedATruncationContributesNothing() {
+        TableHistory table =
+                history(
+                        node(A, 100, LOW, reset(50, 7)),
+                        node(
+                                B,
+                                100,
+                                RangeSet.ALL,
+                                new Downtime(80 * MINUTE, 49 * MINUTE),
+                                reset(81, 7)));
+        assertThat(sourcesAt(table, 45)).containsOnlyKeys(A, B);
+        assertThat(sourcesAt(table, 55)).containsOnlyKeys(A);
+        assertThat(sourcesAt(table, 85)).containsOnlyKeys(A, B);
+    }
+
+    @Test
+    void removedNodeThatStillArchivesCountsOnlyWhereNoMemberDoes() {
+        TableHistory table =
+                history(
+                        node(A, 100, LOW, new Members(50 * MINUTE, 2, List.of(A))),
+                        node(B, 100, RangeSet.ALL));
+        assertThat(sourcesAt(table, 55)).isEqualTo(Map.of(A, LOW, B, HIGH));
+    }
+
+    @Test
+    void staleReplicaLosesTheRangesThatWereStreamedAfterTheGracePeriod() {
+        TableHistory table =
+                history(
+                        node(A, 100, LOW, new Ranges(60 * MINUTE, "ks", RangeSet.ALL)),
+                        node(B, 40, HIGH));
+        assertThat(sourcesAt(table, 70)).isEqualTo(Map.of(A, RangeSet.ALL));
+    }
+
+    @Test
+    void regainedRangeHasOnlyTheFilesThatFollowItsCleanupOrWithoutThatEventItsLoss() {
+        StoredObject old = new StoredObject("a".repeat(64), 1);
+        StoredObject streamed = new StoredObject("b".repeat(64), 1);
+        ArchiveEvent lost = new Ranges(20 * MINUTE, "ks", LOW);
+        ArchiveEvent levelSix =
+                new ClusterPart(
+                        MINUTE, 1, ClusterDefinitions.Key.ofTable(TABLE), ByteBuffer.allocate(1));
+        List<List<ArchiveEvent>> histories =
+                List.of(
+                        List.of(files(10, FileSet.Kind.SNAPSHOT).uploadedAs(List.of(old)), lost),
+                        List.of(
+                                levelSix,
+                                lost,
+                                files(25, FileSet.Kind.SNAPSHOT).uploadedAs(List.of(old)),
+                                new Cleanup(30 * MINUTE, TABLE, 0, HIGH)));
+        for (List<ArchiveEvent> before : histories) {
+            List<ArchiveEvent> events = new ArrayList<>(before);
+            events.add(files(40, FileSet.Kind.IMPORT).uploadedAs(List.of(streamed)));
+            events.add(new Ranges(41 * MINUTE, "ks", RangeSet.ALL));
+            TableHistory table =
+                    history(node(A, 100, RangeSet.ALL, events.toArray(ArchiveEvent[]::new)));
+            assertThat(table.statesAt(50 * MINUTE).getFirst().objects())
+                    .isEqualTo(Map.of(old, LOW, streamed, RangeSet.ALL));
+        }
+    }
+
+    @Test
+    void quorumNeedsTheArchivesOfHalfTheReplicasOfEveryRange() {
+        assertThat(
+                        history(node(A, 100, RangeSet.ALL), node(B, 40, HIGH))
+                                .meetsEveryQuorum(50 * MINUTE))
+                .isTrue();
+        assertThat(history(node(A, 100, LOW), node(B, 40, HIGH)).meetsEveryQuorum(50 * MINUTE))
+                .isFalse();
+    }
+
     private static Map<UUID, RangeSet> sourcesAt(TableHistory table, int minute) {
         return SourceSelection.of(table, minute * MINUTE, GC_GRACE_SECONDS).sources().stream()
                 .collect(Collectors.toMap(ReplicaState::host, ReplicaState::ranges));
@@ -165,9 +240,21 @@ class SourceSelectionTest {
                 minute * MINUTE, TABLE, epoch, "ks", "t", true, ByteBuffer.allocate(0));
     }
 
-    private static FileSet creation(int minute) {
+    private static FileSet reset(int minute, long incarnation) {
         return new FileSet(
-                minute * MINUTE, TABLE, TABLE, FileSet.Kind.RESET, 0, 0, List.of(), List.of());
+                minute * MINUTE,
+                TABLE,
+                TABLE,
+                FileSet.Kind.RESET,
+                0,
+                0,
+                incarnation,
+                List.of(),
+                List.of());
+    }
+
+    private static FileSet creation(int minute) {
+        return reset(minute, 0);
     }
 
     /// A reset is a truncation.
@@ -180,6 +267,7 @@ class SourceSelectionTest {
                 kind,
                 0,
                 kind == FileSet.Kind.RESET ? time : 0,
+                0,
                 List.of(),
                 List.of());
     }
