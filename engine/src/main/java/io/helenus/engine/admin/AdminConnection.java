@@ -186,20 +186,24 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
     private void serve(ChannelHandlerContext context, Received received, Login login) {
         String operation =
                 LogText.line(
-                        "%s %s %s"
-                                .formatted(received.method(), received.uri(), received.body())
-                                .strip(),
+                        AdminRequest.withoutKeys(
+                                "%s %s %s"
+                                        .formatted(
+                                                received.method(), received.uri(), received.body())
+                                        .strip()),
                         LOGGED_CHARS_MAX);
         Work work;
         try {
             shared.guard().authorize(login, received.method());
-            shared.guard().audit(login, received.client(), operation, null);
             work = workOf(received, login);
+            shared.guard().authorize(login, work.route());
+            shared.guard().audit(login, received.client(), operation, null);
         } catch (CqlException e) {
             shared.guard().audit(login, received.client(), operation, e.getMessage());
             answer(context, AdminException.Reason.FORBIDDEN.status(), error(e.getMessage()));
             return;
         } catch (AdminException e) {
+            shared.guard().audit(login, received.client(), operation, null);
             answer(context, e.reason().status(), error(e.getMessage()));
             return;
         } catch (RuntimeException e) {
@@ -286,7 +290,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                         ? client(context)
                         : LogText.line(work.role(), LOGGED_CHARS_MAX) + " at " + client(context),
                 TimeUnit.NANOSECONDS.toMillis(nanos),
-                LogText.line(answer.text(), LOGGED_CHARS_MAX));
+                route.isRestricted() ? "done" : LogText.line(answer.text(), LOGGED_CHARS_MAX));
     }
 
     private static String client(ChannelHandlerContext context) {

@@ -118,6 +118,17 @@ public final class AdminGuard {
         }
     }
 
+    /// @throws io.helenus.engine.error.CqlException UNAUTHORIZED if the route is restricted to superusers, and the role is none
+    void authorize(Login login, AdminRoute route) {
+        if (route.isRestricted()
+                && (authenticator.isRequired() || authorizer.checksPermissions())
+                && !authorizer.isSuperuser(login.role())) {
+            throw Authorizer.unauthorized(
+                    "User %s is not a superuser, which %s requires"
+                            .formatted(login.role(), route.path()));
+        }
+    }
+
     /// @param refusal null if the request was admitted
     void audit(Login login, InetSocketAddress client, String operation, @Nullable String refusal) {
         audit.record(AuditType.ADMIN_REQUEST, login.role(), client, null, null, operation, refusal);

@@ -5,10 +5,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// What a request wants: the members of its JSON body and the parameters of its query, together.
 /// Immutable; read by the admin threads.
 public final class AdminRequest {
+    /// The parameter for encryption keys. Its value is never logged or audited.
+    public static final String KEYS = "master_keys";
+
+    private static final Pattern KEYS_VALUE =
+            Pattern.compile("(" + KEYS + "\"?\\s*[:=]\\s*)(\\[[^\\]]*]?|\"[^\"]*\"?|[^&\\s]*)");
+
     private final Json.Members parameters;
 
     AdminRequest(Json.Members parameters) {
@@ -50,10 +57,15 @@ public final class AdminRequest {
         return all;
     }
 
-    /// As JSON.
+    /// The text of a request, with `***` for the value of [#KEYS].
+    static String withoutKeys(String text) {
+        return KEYS_VALUE.matcher(text).replaceAll("$1***");
+    }
+
+    /// As JSON, without keys.
     @Override
     public String toString() {
-        return parameters.text();
+        return withoutKeys(parameters.text());
     }
 
     /// @throws AdminException if there is a parameter of another name

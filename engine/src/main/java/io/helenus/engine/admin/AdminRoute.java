@@ -10,7 +10,9 @@ import java.util.concurrent.CompletionStage;
 ///
 /// @param method of HTTP: GET looks, POST does, DELETE removes
 /// @param parameters that it takes; others are refused
-public record AdminRoute(String method, String path, Set<String> parameters, Action action) {
+/// @param isRestricted whether only a superuser may use it; its response is then not logged
+public record AdminRoute(
+        String method, String path, Set<String> parameters, Action action, boolean isRestricted) {
 
     /// Does it. Runs on an admin thread, which may do I/O; what takes long is given back as a stage.
     @FunctionalInterface
@@ -21,6 +23,14 @@ public record AdminRoute(String method, String path, Set<String> parameters, Act
 
     public AdminRoute {
         parameters = Set.copyOf(parameters);
+    }
+
+    public AdminRoute(String method, String path, Set<String> parameters, Action action) {
+        this(method, path, parameters, action, false);
+    }
+
+    public AdminRoute restricted() {
+        return new AdminRoute(method, path, parameters, action, true);
     }
 
     /// Something to look at, which is there at once.

@@ -12,6 +12,8 @@
 /// | `CassandraAuthorizer` | `GET` needs SELECT on ALL MBEANS and any other method EXECUTE, or the request gets 403 |
 /// | `AllowAllAuthorizer` with an authenticator | any role may `GET`; other methods need a superuser |
 ///
+/// A restricted route, such as those of `/v1/restores`, needs a superuser in addition.
+///
 /// [io.helenus.engine.node] starts it last, or before a bootstrap, and stops it first. One event loop (`helenus-admin-loop`) reads requests
 /// and writes responses. Operations run on `helenus-admin-…` threads, which exit when idle, and on the executors
 /// that they delegate to. Each connection carries one request.

@@ -18,12 +18,14 @@ public final class MasterKey {
     private static final String WRAP = "AES/KW/NoPadding";
     private static final String HMAC = "HmacSHA256";
 
+    private final byte[] key;
     private final String id;
     private final String source;
     private final SecretKey wrappingKey;
 
     /// @param source where the key came from, for messages
     MasterKey(byte[] key, String source) {
+        this.key = key.clone();
         this.source = source;
         id = HexFormat.of().formatHex(derive(key, "helenus key id"), 0, ID_BYTES);
         wrappingKey = new SecretKeySpec(derive(key, "helenus key wrap"), "AES");
@@ -47,6 +49,11 @@ public final class MasterKey {
     /// The key file's path, or the name of the command's setting.
     public String source() {
         return source;
+    }
+
+    /// The secret itself, which a tool hands to the nodes that restore an encrypted backup.
+    public byte[] export() {
+        return key.clone();
     }
 
     byte[] wrap(SecretKey fileKey) {
