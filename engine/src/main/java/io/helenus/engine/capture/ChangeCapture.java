@@ -93,7 +93,7 @@ public final class ChangeCapture {
     }
 
     /// The mutations that record an event: one for each bucket, so that a consumer of any token range sees it. They have
-    /// the same index, so a consumer of several buckets sees it once. They name no column, so any schema epoch will do.
+    /// the same index, so a consumer of several buckets sees it once. They name no column, so the incarnation serves as their epoch.
     public static MutationBatch event(ReplicatedTable table, ChangeKind kind) {
         MutationBatch batch = new MutationBatch();
         for (int bucket = 0; bucket < ChangeStreams.BUCKETS; bucket++) {
@@ -101,7 +101,7 @@ public final class ChangeCapture {
             byte[] key = ChangeStreams.partitionKey(token);
             ByteWriter mutation =
                     new MutationWriter(new ByteWriter())
-                            .begin(0, token, key, 0, key.length)
+                            .begin(table.incarnation(), token, key, 0, key.length)
                             .finish();
             ChangeMark.append(mutation, 0, Details.of(kind));
             batch.add(table, mutation);

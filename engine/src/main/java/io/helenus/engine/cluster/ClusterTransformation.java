@@ -37,6 +37,11 @@ public sealed interface ClusterTransformation {
             if (restore != null && restore.parallel() != null) {
                 return FeatureLevel.SIX;
             }
+            if (change instanceof SchemaTransformation.TruncateTable
+                    || change instanceof SchemaTransformation.CreateTable(var created)
+                            && created.incarnation() != 0) {
+                return FeatureLevel.SIX;
+            }
             TableOptions options =
                     switch (change) {
                         case SchemaTransformation.CreateTable create -> create.table().options();

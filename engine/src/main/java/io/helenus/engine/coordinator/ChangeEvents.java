@@ -23,11 +23,12 @@ public final class ChangeEvents {
         this.coordinator = coordinator;
     }
 
-    /// Truncates a table on all nodes and records that. Does not block.
-    public CompletionStage<Void> truncate(ReplicatedTable table) {
+    /// Records the truncation of a table once it has succeeded. Does not block.
+    public CompletionStage<Void> recordTruncation(
+            ReplicatedTable table, CompletionStage<?> truncation) {
         CompletableFuture<Void> result = new CompletableFuture<>();
         Callbacks.whenComplete(
-                coordinator.truncate(table),
+                truncation,
                 (_, failure) -> {
                     if (failure == null) {
                         record(table.id(), ChangeKind.TRUNCATE, result);

@@ -55,6 +55,7 @@ import io.helenus.engine.storage.StorageFullException;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.transaction.Transactions;
 import io.helenus.engine.view.update.BaseTableWriter;
 import io.helenus.engine.view.update.ViewUpdateSender;
@@ -370,6 +371,11 @@ public final class Coordinator {
         if (StampedWrites.needsStamp(batch)) {
             return changeOrder.writes().write(batch, end, this::writeDecided);
         }
+        TableStore ended = batch.writes().firstEnded();
+        if (ended != null) { // the conditions may have been checked against the emptied table
+            throw failures.refused(
+                    new EndedIncarnationException(ended.toString()), end.consistency(), end.type());
+        }
         return writeAlone(batch, true, end);
     }
 
@@ -471,7 +477,7 @@ public final class Coordinator {
                 || pending(increments.keyspaces(), end);
     }
 
-    /// Takes all rows of a table away, on all nodes; does not wait for it.
+    /// Truncates a table that has no incarnations: a system table, or any table below feature level 6. Does not wait.
     public CompletionStage<?> truncate(ReplicatedTable table) {
         return table.replicas().areHereOnly()
                 ? writes.truncate(table.store())

@@ -135,9 +135,9 @@ public final class HintSender {
         }
     }
 
-    /// Every node takes part in a truncation. A dropped table counts as truncated for good.
+    /// A dropped table counts as truncated for good. The replica discards the mutations of ended incarnations.
     private long truncatedAtMicros(UUID table) {
         TableStore store = storage.table(table);
-        return store == null ? Long.MAX_VALUE : store.truncatedAtMicros();
+        return store == null ? Long.MAX_VALUE : store.legacyTruncatedAtMicros();
     }
 }

@@ -72,6 +72,7 @@ public final class NodeCatalog implements Tables {
                 store,
                 replicas.of(keyspace.name(), keyspace.replication()),
                 table.hasStatic(),
-                table.options());
+                table.options(),
+                table.incarnation());
     }
 }

@@ -237,7 +237,7 @@ final class NodeInternode implements Internode, AutoCloseable {
                         transport(),
                         nanoTime,
                         timer,
-                        agreed.service()::epoch,
+                        agreed.service()::messageEpoch,
                         endpoint -> peers.registeredAt(endpoint) != null,
                         random);
         GossipService made =

@@ -579,7 +579,8 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         return steps;
     }
 
-    Timer timer() {
+    @Override
+    public Timer timer() {
         return timer;
     }
 

@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.changelog.ChangeLogWriter;
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.index.ColumnIndex;
@@ -29,10 +30,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -223,7 +226,8 @@ final class StoredTables implements TableLifecycle {
     }
 
     @Override
-    public void finishTruncations() {
+    public void finishTruncations(Schema schema) {
+        RuntimeException _ = beginIncarnations(schema);
         for (TableStore table : storage.tables()) {
             for (UUID id : table.truncationsToFollow()) {
                 TableStore view = storage.table(id);
@@ -232,6 +236,35 @@ final class StoredTables implements TableLifecycle {
                 }
             }
         }
+    }
+
+    /// Empties the tables that hold an ended incarnation. One that cannot be emptied is not served until the next start.
+    ///
+    /// @return the last failure
+    private @Nullable RuntimeException beginIncarnations(Schema schema) {
+        Map<TableStore, CompletableFuture<Void>> begun = new LinkedHashMap<>();
+        for (TableStore store : storage.tables()) {
+            TableSchema table = schema.table(store.name().id());
+            if (table != null && store.incarnation() < table.incarnation()) {
+                begun.put(store, store.beginIncarnation(table.incarnation()));
+            }
+        }
+        RuntimeException failure = null;
+        for (Map.Entry<TableStore, CompletableFuture<Void>> each : begun.entrySet()) {
+            try {
+                each.getValue().join();
+            } catch (CompletionException e) {
+                failure =
+                        new IllegalStateException(
+                                "Table %s was truncated, but this node cannot remove its rows (%s), and does not serve it. Fix the disk and restart the node"
+                                        .formatted(each.getKey(), Callbacks.cause(e).getMessage()),
+                                e);
+                LOG.error("{}", failure.getMessage(), e);
+                compaction.forget(each.getKey());
+                detach(each.getKey());
+            }
+        }
+        return failure;
     }
 
     private static void truncate(TableStore view) {
@@ -250,12 +283,14 @@ final class StoredTables implements TableLifecycle {
     }
 
     private void open(TableSchema table, KeyspaceSchema keyspace) throws IOException {
-        TableStore opened = storage.openTable(name(table), settings(table, keyspace));
+        TableStore opened =
+                storage.openTable(name(table), settings(table, keyspace), table.incarnation());
         alterCompaction(opened, keyspace, table);
     }
 
     private void create(TableSchema table, KeyspaceSchema keyspace) throws IOException {
-        TableStore created = storage.createTable(name(table), settings(table, keyspace));
+        TableStore created =
+                storage.createTable(name(table), settings(table, keyspace), table.incarnation());
         alterCompaction(created, keyspace, table);
     }
 
@@ -315,6 +350,32 @@ final class StoredTables implements TableLifecycle {
 
     @Override
     public void prepare(Schema before, Schema after) {
+        dropReplaced(before, after);
+        RuntimeException failure = beginIncarnations(after);
+        createAndAlter(before, after);
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /// A node that catches up from a metadata snapshot skips the `DROP` between two tables with the same id.
+    private void dropReplaced(Schema before, Schema after) {
+        for (TableStore store : storage.tables()) {
+            TableSchema old = before.table(store.name().id());
+            TableSchema now = after.table(store.name().id());
+            if (old != null && now != null && isReplaced(old, now)) {
+                drop(old);
+            }
+        }
+    }
+
+    /// Any other new incarnation can take over the directory and the index parts of the one before.
+    private static boolean isReplaced(TableSchema old, TableSchema now) {
+        return old.incarnation() != now.incarnation()
+                && !(name(old).equals(name(now)) && old.indexes().equals(now.indexes()));
+    }
+
+    private void createAndAlter(Schema before, Schema after) {
         for (KeyspaceSchema keyspace : after.keyspaces().values()) {
             if (!isStored(keyspace) || keyspace.equals(before.keyspace(keyspace.name()))) {
                 continue;
@@ -333,7 +394,8 @@ final class StoredTables implements TableLifecycle {
                     }
                     continue;
                 }
-                if (before.table(table.id()) != null) {
+                TableSchema old = before.table(table.id());
+                if (old != null && !isReplaced(old, table)) {
                     continue; // it could not be opened when the node started, and is not served
                 }
                 try {
@@ -438,7 +500,7 @@ final class StoredTables implements TableLifecycle {
         try {
             storage.detachTable(table);
         } catch (IOException e) {
-            LOG.warn("The dropped table {} could not be closed", table, e);
+            LOG.warn("Table {} could not be closed", table, e);
         }
     }
 }

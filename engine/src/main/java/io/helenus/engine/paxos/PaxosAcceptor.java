@@ -13,6 +13,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -165,6 +166,9 @@ public final class PaxosAcceptor {
             PaxosState state = state(desk, mode);
             Ballot ballot = question.ballot();
             Proposal proposal = question.proposal();
+            if (proposal != null) {
+                requireCurrentIncarnation();
+            }
             if (proposal != null && RegisterChange.isValueOf(proposal)) {
                 watchList.proposed(key(), question.priority());
             }
@@ -183,6 +187,15 @@ public final class PaxosAcceptor {
                 PaxosState ballots = new PaxosState(state.promised(), null, state.committed());
                 answer = new Promise(RULES.mayAccept(ballot, state), ballots);
                 answer(desk.rows);
+            }
+        }
+
+        /// Storage would discard the mutation of a coordinator that has missed a `TRUNCATE`, although its client is told
+        /// that it was applied. A coordinator that knows of it may still finish an earlier proposal, which has no effect.
+        private void requireCurrentIncarnation() {
+            TableStore rows = storage.table(question.table());
+            if (rows != null && rows.hasEnded(question.incarnation())) {
+                throw new EndedIncarnationException(rows.toString());
             }
         }
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.paxos;
 
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.protocol.ReplicaFormatException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// | partition  | …    | token, length and key, as row keys begin                                        |
 /// | kind       | u8   | 0 prepare, 1 prepare and read, 2 propose                                        |
 /// |            |      | plus `10` for a register request, from feature level 5                          |
+/// |            |      | plus `20` if the incarnation follows, from feature level 6                      |
+/// | incarnation | i64 | of the table, as the coordinator knows it; only a proposal needs it             |
 /// | priority   | i64  | only in a register request; see [RegisterRequest#peek]                          |
 /// | rows       | …    | to the end, with kind 1: a read request for the partition                       |
 /// | origin     | 16   | with kind 2: of the change                                                      |
@@ -43,6 +46,7 @@ public final class PaxosMessage {
     private static final int REGISTER = 8;
     private static final int REGISTER_HEADER_BYTES = Long.BYTES + 1 + Integer.BYTES;
     private static final int KIND_OF_REGISTER = 0x10;
+    private static final int KIND_WITH_INCARNATION = 0x20;
     private static final byte KIND_PROMISE = 0;
     private static final byte KIND_ROWS = 1;
     private static final byte KIND_ACCEPT = 2;
@@ -58,8 +62,8 @@ public final class PaxosMessage {
         this.bytes = bytes;
         this.partitionLength = partitionLength;
         kindAt = PARTITION_AT + partitionLength;
-        kind = bytes[kindAt] & ~KIND_OF_REGISTER;
-        bodyAt = kindAt + 1 + (isOfRegister() ? Long.BYTES : 0);
+        kind = bytes[kindAt] & ~(KIND_OF_REGISTER | KIND_WITH_INCARNATION);
+        bodyAt = priorityAt() + (isOfRegister() ? Long.BYTES : 0);
     }
 
     /// Asks for a promise, or, without a ballot, only what the replica knows.
@@ -91,11 +95,24 @@ public final class PaxosMessage {
 
     /// Turns an encoded request into a register request.
     static byte[] ofRegister(byte[] request, long priority) {
+        return withField(request, KIND_OF_REGISTER, priority);
+    }
+
+    /// Adds the table's incarnation to an encoded request, after any [#ofRegister].
+    ///
+    /// @param table null if it has been dropped
+    static byte[] withIncarnation(byte[] request, @Nullable ReplicatedTable table) {
+        return table == null || table.incarnation() == 0
+                ? request
+                : withField(request, KIND_WITH_INCARNATION, table.incarnation());
+    }
+
+    private static byte[] withField(byte[] request, int flag, long value) {
         int kindAt = PARTITION_AT + RowKeys.partitionLength(request, PARTITION_AT);
         return new ByteWriter(request.length + Long.BYTES)
                 .writeBytes(request, 0, kindAt)
-                .writeByte(request[kindAt] | KIND_OF_REGISTER)
-                .writeLong(priority)
+                .writeByte(request[kindAt] | flag)
+                .writeLong(value)
                 .writeBytes(request, kindAt + 1, request.length - kindAt - 1)
                 .toArray();
     }
@@ -142,8 +159,22 @@ public final class PaxosMessage {
         return (bytes[kindAt] & KIND_OF_REGISTER) != 0;
     }
 
+    private boolean hasIncarnation() {
+        return (bytes[kindAt] & KIND_WITH_INCARNATION) != 0;
+    }
+
+    long incarnation() {
+        return hasIncarnation() ? ByteWriter.getLong(bytes, kindAt + 1) : 0;
+    }
+
+    private int priorityAt() {
+        return kindAt + 1 + (hasIncarnation() ? Long.BYTES : 0);
+    }
+
     long priority() {
-        return isOfRegister() ? ByteWriter.getLong(bytes, kindAt + 1) : RegisterRequest.NO_PRIORITY;
+        return isOfRegister()
+                ? ByteWriter.getLong(bytes, priorityAt())
+                : RegisterRequest.NO_PRIORITY;
     }
 
     public int keptSeconds() {

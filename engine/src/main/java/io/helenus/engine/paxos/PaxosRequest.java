@@ -158,7 +158,8 @@ public final class PaxosRequest {
     }
 
     private byte[] encode(Proposal proposal) {
-        return PaxosMessage.encode(table.id(), keptSeconds, partition, proposal);
+        return PaxosMessage.withIncarnation(
+                PaxosMessage.encode(table.id(), keptSeconds, partition, proposal), table);
     }
 
     private PaxosRound ask(byte[] question, boolean isVote, int count) {

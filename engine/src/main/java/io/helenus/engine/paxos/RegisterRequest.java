@@ -223,7 +223,8 @@ public final class RegisterRequest {
                 new PaxosRound(
                         calls,
                         paxos.server(),
-                        PaxosMessage.ofRegister(message, priority),
+                        PaxosMessage.withIncarnation(
+                                PaxosMessage.ofRegister(message, priority), table),
                         required,
                         isProposal,
                         session.waiter());

@@ -16,11 +16,17 @@ public final class ReplicatedTable {
     private final KeyspaceReplicas replicas;
     private final boolean hasStatic;
     private final TableOptions options;
+    private final long incarnation;
 
     /// @param replicas of its keyspace
     /// @param hasStatic whether its partitions may have static columns
     public ReplicatedTable(
-            TableStore store, KeyspaceReplicas replicas, boolean hasStatic, TableOptions options) {
+            TableStore store,
+            KeyspaceReplicas replicas,
+            boolean hasStatic,
+            TableOptions options,
+            long incarnation) {
+        this.incarnation = incarnation;
         this.store = store;
         this.replicas = replicas;
         this.hasStatic = hasStatic;
@@ -33,6 +39,11 @@ public final class ReplicatedTable {
 
     public UUID id() {
         return store.name().id();
+    }
+
+    /// The table's incarnation in the schema that the request is bound to.
+    public long incarnation() {
+        return incarnation;
     }
 
     public String keyspace() {

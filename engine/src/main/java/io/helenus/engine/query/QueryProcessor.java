@@ -940,8 +940,14 @@ public final class QueryProcessor implements RequestHandler {
         truncate.table().replicas().requireServed();
         String client = request.client.remoteAddress();
         long begun = wallMicros.getAsLong();
+        CompletionStage<?> change =
+                schemas.truncate(
+                        truncate.schema(), coordinator.replicaClient().timeouts().truncate());
         Callbacks.whenComplete(
-                new ChangeEvents(coordinator).truncate(truncate.table()),
+                new ChangeEvents(coordinator)
+                        .recordTruncation(
+                                truncate.table(),
+                                change != null ? change : coordinator.truncate(truncate.table())),
                 (_, failure) -> {
                     if (failure == null) {
                         LOG.info(
@@ -951,12 +957,7 @@ public final class QueryProcessor implements RequestHandler {
                                 (wallMicros.getAsLong() - begun) / MICROS_PER_MILLI);
                         later.done(VOID.clone(), List.of());
                     } else {
-                        later.failed(
-                                new CqlException(
-                                        ErrorCode.TRUNCATE_ERROR,
-                                        "Truncating %s failed: %s"
-                                                .formatted(
-                                                        truncate.schema(), failure.getMessage())));
+                        later.failed(truncate.error(Callbacks.cause(failure)));
                     }
                 });
     }

@@ -4,6 +4,8 @@ import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.engine.guardrails.GuardrailCheck;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
+import io.helenus.engine.schema.TableSchema;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -25,6 +27,12 @@ public interface SchemaAuthority {
             @Nullable String currentKeyspace,
             @Nullable GuardrailCheck guardrails,
             Author author);
+
+    /// Truncates a table by ending its incarnation. Does not block.
+    ///
+    /// @param timeout for the live nodes to apply the change
+    /// @return null for a system table, and below feature level 6
+    @Nullable CompletionStage<?> truncate(TableSchema table, Duration timeout);
 
     /// The client of a DDL statement.
     ///

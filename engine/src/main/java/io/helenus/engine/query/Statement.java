@@ -3,6 +3,8 @@ package io.helenus.engine.query;
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Describe;
 import io.helenus.cql.ast.SchemaStatement;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.changes.ChangesPlan;
 import io.helenus.engine.query.explain.Explanation;
@@ -97,7 +99,15 @@ sealed interface Statement {
     }
 
     /// TRUNCATE
-    record Truncate(TableSchema schema, ReplicatedTable table) implements Statement {}
+    record Truncate(TableSchema schema, ReplicatedTable table) implements Statement {
+        CqlException error(Throwable cause) {
+            return cause instanceof CqlException.Unavailable unavailable
+                    ? unavailable
+                    : new CqlException(
+                            ErrorCode.TRUNCATE_ERROR,
+                            "Truncating %s failed: %s".formatted(schema, cause.getMessage()));
+        }
+    }
 
     /// DDL, planned anew each time.
     ///

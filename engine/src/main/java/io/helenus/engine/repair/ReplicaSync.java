@@ -1,6 +1,5 @@
 package io.helenus.engine.repair;
 
-import io.helenus.engine.coordinator.read.ReadRound;
 import io.helenus.engine.coordinator.read.RepairRound;
 import io.helenus.engine.coordinator.read.ReplicaDiff;
 import io.helenus.engine.coordinator.request.BlockingWaiter;
@@ -173,9 +172,7 @@ public final class ReplicaSync {
             }
             targets.stream().filter(corrupt::containsKey).forEach(page::assumeEmpty);
             int written =
-                    isDigest
-                            ? 0
-                            : write(table, missing(page.result(), targets, filter), nodes.origin());
+                    isDigest ? 0 : write(table, missing(page, targets, filter), nodes.origin());
             if (!isDigest || page.isSame()) {
                 left.advance(page.result());
                 if (corrupt.isEmpty()) {
@@ -255,9 +252,10 @@ public final class ReplicaSync {
     }
 
     private static List<ReplicaDiff.Missing> missing(
-            ReadRound.Result result, List<ReplicaNode> targets, Filter filter) {
+            SyncPage page, List<ReplicaNode> targets, Filter filter) {
         List<ReplicaDiff.Missing> missing = new ArrayList<>();
-        for (ReplicaDiff.Missing each : new ReplicaDiff().compare(result)) {
+        for (ReplicaDiff.Missing each :
+                new ReplicaDiff(page.incarnation()).compare(page.result())) {
             ByteWriter mutation =
                     targets.contains(each.replica())
                             ? filter.apply(each.replica(), each.mutation())

@@ -67,7 +67,7 @@ public final class RowExchange {
             throw failure.toException();
         }
         missing =
-                new ReplicaDiff()
+                new ReplicaDiff(page.incarnation())
                         .compare(page.result()).stream()
                                 .filter(each -> targets.test(each.replica()))
                                 .toList();

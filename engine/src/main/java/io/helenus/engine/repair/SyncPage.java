@@ -17,6 +17,7 @@ import io.helenus.engine.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replica.protocol.RequestDroppedException;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
@@ -46,6 +47,7 @@ final class SyncPage implements ResponseHandler {
     private final ReadRequest question;
     private final List<ReplicaNode> nodes;
     private final boolean isDigest;
+    private final long incarnation;
     private final BlockingWaiter wakeup = new BlockingWaiter();
     private final List<ReadResponse> answers = new ArrayList<>(); // guarded by this, as the rest
     private final List<ReplicaNode> answered = new ArrayList<>();
@@ -66,6 +68,13 @@ final class SyncPage implements ResponseHandler {
         this.question = question;
         this.nodes = nodes;
         this.isDigest = isDigest;
+        TableStore table = storage.table(question.table());
+        incarnation = table == null ? 0 : table.incarnation();
+    }
+
+    /// The table's incarnation before the page was read.
+    long incarnation() {
+        return incarnation;
     }
 
     /// Sends the requests and waits for all responses or the first failure.

@@ -7,6 +7,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.incarnation.EndedIncarnationException;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.engine.tracing.Trace;
 import io.helenus.sstable.model.ByteWriter;
@@ -100,6 +101,13 @@ public final class ReplicaWriter {
             boolean isForced = WritePayload.isForced(payload);
             // Paxos commits are fsynced. Their holds protect their changes, not the fence.
             boolean isFenced = origin == WriteOrigin.CLIENT && !isForced;
+            TableStore ended = isFenced ? batch.firstEnded() : null;
+            if (ended != null && !ended.isIncarnationChanging()) {
+                // The coordinator has missed a TRUNCATE that may have returned before this write
+                // began.
+                task.failed(new EndedIncarnationException(ended.toString()));
+                return;
+            }
             begin(batch, isForced, fence.guard(batch, isFenced, task));
         }
     }

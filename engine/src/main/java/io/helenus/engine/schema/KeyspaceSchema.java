@@ -173,6 +173,15 @@ public final class KeyspaceSchema {
         return new KeyspaceSchema(name, replication, durableWrites, changed, types, functions);
     }
 
+    /// With a new incarnation of a table and its materialized views, which makes every node empty them.
+    ///
+    /// @param epoch of the schema that results
+    public KeyspaceSchema withIncarnation(TableSchema table, long epoch) {
+        return withTable(table.withIncarnation(epoch))
+                .withTables(
+                        viewsOf(table).stream().map(view -> view.withIncarnation(epoch)).toList());
+    }
+
     public KeyspaceSchema withTables(Collection<TableSchema> added) {
         KeyspaceSchema result = this;
         for (TableSchema table : added) {

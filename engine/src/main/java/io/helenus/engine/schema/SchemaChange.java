@@ -122,6 +122,15 @@ public record SchemaChange(
     }
 
     static boolean isOfKind(Kind kind, @Nullable Object other, Object value) {
-        return kind == Kind.UPDATED ? other != null && !other.equals(value) : other == null;
+        return kind == Kind.UPDATED ? other != null && !isSame(other, value) : other == null;
+    }
+
+    /// Clients do not see a table's incarnation, so a `TRUNCATE` sends them no event.
+    private static boolean isSame(Object one, Object other) {
+        return one instanceof TableSchema old
+                        && other instanceof TableSchema now
+                        && old.incarnation() != now.incarnation()
+                ? old.withIncarnation(now.incarnation()).equals(now)
+                : one.equals(other);
     }
 }

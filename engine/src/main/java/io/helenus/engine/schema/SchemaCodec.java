@@ -21,6 +21,7 @@ import io.helenus.engine.schema.SchemaTransformation.DropTable;
 import io.helenus.engine.schema.SchemaTransformation.DropType;
 import io.helenus.engine.schema.SchemaTransformation.RenameColumns;
 import io.helenus.engine.schema.SchemaTransformation.RenameFields;
+import io.helenus.engine.schema.SchemaTransformation.TruncateTable;
 import io.helenus.engine.schema.SchemaTransformation.UpdateRestore;
 import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.ByteWriter;
@@ -56,6 +57,7 @@ import java.util.UUID;
 /// | 19             | drop aggregate, in format 2: aggregate                                   |
 /// | 20             | alter mask, in format 2: string table · string column · mask             |
 /// | 21             | update restore, in format 2: string table · restore                      |
+/// | 22             | truncate table, in format 2: string table · i64 incarnation              |
 /// | params         | map replication · u8 durable writes                                      |
 /// | user type      | string name · list of (string field · string type)                       |
 /// | table          | string name · u128 id · i32 next column id · options · list of column ·  |
@@ -88,6 +90,7 @@ import java.util.UUID;
 /// | 6 restore      | string source keyspace · string source table · u128 its id · i64 moment  |
 /// |                | and i64 start, in milliseconds · u128 coordinator · u8 status · i32 parts |
 /// |                | · u128 their fingerprint · i64 their bytes · i64 all bytes · string message |
+/// | 7 incarnation  | i64 schema epoch at which the table's incarnation began, unless it is 0  |
 /// | mask           | u8 is there · string keyspace · string function ·                        |
 /// |                | list of (string type · u8 is not null · i32 length · so many bytes)      |
 ///
@@ -114,6 +117,7 @@ public final class SchemaCodec {
                         || transformation instanceof DropIndex
                         || transformation instanceof AlterMask
                         || transformation instanceof UpdateRestore
+                        || transformation instanceof TruncateTable
                         || transformation instanceof AddColumns add
                                 && (add.hasReturning() || MaskCodec.isAny(add.columns()))
                         || transformation instanceof FunctionTransformation;
@@ -139,6 +143,8 @@ public final class SchemaCodec {
             case AlterMask(_, String table, String column, var mask) ->
                     MaskCodec.write(mask, out.string(table).string(column));
             case UpdateRestore(_, String table, var restore) -> restore.write(out.string(table));
+            case TruncateTable(_, String table, long incarnation) ->
+                    out.string(table).i64(incarnation);
             case DropTable(_, String table) -> out.string(table);
             case CreateType(UserType type) -> out.userType(type);
             case AddField(_, String type, String field, var fieldType) ->
@@ -192,6 +198,7 @@ public final class SchemaCodec {
             case DropAggregate _ -> 19;
             case AlterMask _ -> 20;
             case UpdateRestore _ -> 21;
+            case TruncateTable _ -> 22;
         };
     }
 
@@ -243,6 +250,7 @@ public final class SchemaCodec {
                     case 20 ->
                             new AlterMask(keyspace, in.string(), in.string(), MaskCodec.mask(in));
                     case 21 -> new UpdateRestore(keyspace, in.string(), TableRestore.read(in));
+                    case 22 -> new TruncateTable(keyspace, in.string(), in.i64());
                     default ->
                             throw new InvalidSchemaBytesException(
                                     "transformation of unknown kind " + kind);

@@ -25,6 +25,7 @@ public sealed interface SchemaTransformation
                 SchemaTransformation.AlterOptions,
                 SchemaTransformation.AlterMask,
                 SchemaTransformation.UpdateRestore,
+                SchemaTransformation.TruncateTable,
                 SchemaTransformation.DropTable,
                 SchemaTransformation.CreateIndex,
                 SchemaTransformation.DropIndex,
@@ -249,6 +250,24 @@ public sealed interface SchemaTransformation
                     this,
                     "the table is not being restored");
             return existing(before, this).withTable(old.toBuilder().restore(restore).build());
+        }
+    }
+
+    /// Ends the incarnation of a table and of its materialized views.
+    ///
+    /// @param incarnation the epoch of the schema that results
+    record TruncateTable(String keyspace, String table, long incarnation)
+            implements SchemaTransformation {
+        @Override
+        public SchemaChange change() {
+            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
+        }
+
+        @Override
+        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
+            TableSchema old = existingTable(before, table, this);
+            require(incarnation > old.incarnation(), this, "the incarnation is not new");
+            return existing(before, this).withIncarnation(old, incarnation);
         }
     }
 

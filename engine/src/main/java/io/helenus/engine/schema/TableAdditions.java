@@ -18,7 +18,8 @@ final class TableAdditions {
     private static final int MASKS = 4;
     private static final int RETURNED = 5;
     private static final int RESTORE = 6;
-    private static final int NEWEST = RESTORE;
+    private static final int INCARNATION = 7;
+    private static final int NEWEST = INCARNATION;
 
     /// Of what belongs to no table.
     private static final UUID NO_TABLE = new UUID(0, 0);
@@ -45,6 +46,8 @@ final class TableAdditions {
 
     private final Map<UUID, TableRestore> restores = new HashMap<>();
 
+    private final Map<UUID, Long> incarnations = new HashMap<>();
+
     private boolean hasReturning;
 
     private TableAdditions() {}
@@ -53,6 +56,7 @@ final class TableAdditions {
         return table.nextIndexId() > 0
                 || table.isView()
                 || table.restore() != null
+                || table.incarnation() != 0
                 || table.droppedCells().hidesFromReads()
                 || MaskCodec.isAny(table.columns());
     }
@@ -96,6 +100,10 @@ final class TableAdditions {
             }
             if (table.droppedCells().hidesFromReads()) {
                 additions.add(new Addition(table.id(), RETURNED, ByteBuffer.allocate(0)));
+            }
+            if (table.incarnation() != 0) {
+                ByteBuffer bytes = ByteBuffer.allocate(Long.BYTES).putLong(0, table.incarnation());
+                additions.add(new Addition(table.id(), INCARNATION, bytes));
             }
             TableRestore restore = table.restore();
             if (restore != null) {
@@ -165,6 +173,7 @@ final class TableAdditions {
                             new Indexes(in.i32(), in.list(TableAdditions::index)));
             case VIEW -> views.put(addition.table(), ViewCodec.view(in));
             case RESTORE -> restores.put(addition.table(), TableRestore.read(in));
+            case INCARNATION -> incarnations.put(addition.table(), in.i64());
             case RETURNED -> hasReturning = true; // the numbers of the columns say the rest
             default -> throw new InvalidSchemaBytesException("addition with tag " + addition.tag());
         }
@@ -218,7 +227,9 @@ final class TableAdditions {
         Indexes added = indexes.remove(table.id());
         ViewSchema view = views.remove(table.id());
         TableRestore restore = restores.remove(table.id());
-        TableSchema.Builder builder = table.toBuilder();
+        Long incarnation = incarnations.remove(table.id());
+        TableSchema.Builder builder =
+                (incarnation == null ? table : table.withIncarnation(incarnation)).toBuilder();
         return SchemaInput.checked(
                 "table " + table,
                 () -> {
@@ -241,6 +252,7 @@ final class TableAdditions {
         return indexes.containsKey(table.id())
                 || views.containsKey(table.id())
                 || restores.containsKey(table.id())
+                || incarnations.containsKey(table.id())
                 || masks.containsKey(table.id());
     }
 
@@ -262,19 +274,24 @@ final class TableAdditions {
     }
 
     private boolean hasTableAdditions() {
-        return !(indexes.isEmpty() && views.isEmpty() && masks.isEmpty() && restores.isEmpty());
+        return !(indexes.isEmpty()
+                && views.isEmpty()
+                && masks.isEmpty()
+                && restores.isEmpty()
+                && incarnations.isEmpty());
     }
 
     void requireAllApplied() {
         if (hasTableAdditions() || !functions.isEmpty()) {
             throw new InvalidSchemaBytesException(
-                    "additions to what is not there: %s %s %s %s %s"
+                    "additions to what is not there: %s %s %s %s %s %s"
                             .formatted(
                                     indexes.keySet(),
                                     views.keySet(),
                                     functions.keySet(),
                                     masks.keySet(),
-                                    restores.keySet()));
+                                    restores.keySet(),
+                                    incarnations.keySet()));
         }
     }
 }

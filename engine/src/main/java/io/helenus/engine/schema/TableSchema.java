@@ -51,6 +51,7 @@ public final class TableSchema {
     private final int nextIndexId;
     private final @Nullable ViewSchema view;
     private final @Nullable TableRestore restore;
+    private final long incarnation;
 
     private final List<ColumnSchema> partitionKey;
     private final List<ColumnSchema> clustering;
@@ -77,6 +78,7 @@ public final class TableSchema {
         this.nextIndexId = builder.nextIndexId;
         this.view = builder.view;
         this.restore = builder.restore;
+        this.incarnation = builder.incarnation;
 
         Collection<ColumnSchema> all = builder.columns.values();
         this.partitionKey = ofKind(all, ColumnKind.PARTITION_KEY);
@@ -204,6 +206,7 @@ public final class TableSchema {
         builder.nextIndexId = nextIndexId;
         builder.view = view;
         builder.restore = restore;
+        builder.incarnation = incarnation;
         return builder;
     }
 
@@ -221,6 +224,18 @@ public final class TableSchema {
 
     public UUID id() {
         return id;
+    }
+
+    /// The schema epoch at which its current incarnation began; mutations of earlier epochs are discarded. 0 if no
+    /// earlier incarnation can have left anything.
+    public long incarnation() {
+        return incarnation;
+    }
+
+    public TableSchema withIncarnation(long epoch) {
+        Builder builder = toBuilder();
+        builder.incarnation = epoch;
+        return builder.build();
     }
 
     public String keyspace() {
@@ -436,6 +451,7 @@ public final class TableSchema {
                 && isVirtual == that.isVirtual
                 && nextColumnId == that.nextColumnId
                 && nextIndexId == that.nextIndexId
+                && incarnation == that.incarnation
                 && indexes.equals(that.indexes)
                 && Objects.equals(view, that.view)
                 && Objects.equals(restore, that.restore)
@@ -468,6 +484,7 @@ public final class TableSchema {
         private int nextIndexId;
         private @Nullable ViewSchema view;
         private @Nullable TableRestore restore;
+        private long incarnation;
 
         private Builder(String keyspace, String name, UUID id) {
             this.keyspace = keyspace;

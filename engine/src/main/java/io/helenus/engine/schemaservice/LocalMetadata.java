@@ -1,6 +1,7 @@
 package io.helenus.engine.schemaservice;
 
 import io.helenus.engine.cluster.metadata.MetadataService;
+import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.metadatalog.MetadataHistory;
 import io.helenus.engine.metadatalog.SchemaStore;
 import java.util.List;
@@ -8,6 +9,8 @@ import java.util.List;
 /// This node's copy of the cluster metadata, as [SchemaService] needs it. Any thread.
 public interface LocalMetadata {
     MetadataService service();
+
+    Timer timer();
 
     /// Creates a store with the schema that replaying the metadata log produced.
     SchemaStore newSchemaStore();

@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.guardrails.GuardrailCheck;
 import io.helenus.engine.guardrails.SchemaGuardrails;
@@ -20,6 +21,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.schema.ddl.DdlAnalyzer;
 import io.helenus.engine.schema.ddl.DdlContext;
 import io.helenus.engine.schema.ddl.DdlPlan;
@@ -32,8 +34,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -64,9 +69,9 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
     private final FunctionSupport functions;
     private final ViewSupport views;
 
-    // Of the thread that applies what was agreed on.
-    private long failedEpoch = -1;
-    private @Nullable RuntimeException applyFailure;
+    // Written by the thread that applies what was agreed on.
+    private volatile long failedEpoch = -1;
+    private volatile @Nullable RuntimeException applyFailure;
 
     private SchemaService(
             LocalMetadata metadata,
@@ -132,7 +137,7 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         if (tables.finishDrops()) {
             metadata.service().cleanedUp();
         }
-        tables.finishTruncations();
+        tables.finishTruncations(current());
         if (metadata.hasOthers()) {
             tables.createOwn(current());
         } else {
@@ -169,11 +174,38 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             if (state.nodes().size() > 1) {
                 tables.createOwn(current());
             }
+            if (beginsIncarnation(current(), state.schema())) {
+                // A replica must not receive a mutation of the new incarnation before it has
+                // emptied the table.
+                metadata.service().announce(state.epoch());
+            }
             var _ = store.install(state.schema());
         } catch (RuntimeException e) {
             LOG.error("The schema of epoch {} could not be fully applied", state.epoch(), e);
             failedEpoch = state.epoch();
             applyFailure = e;
+        }
+    }
+
+    private static boolean beginsIncarnation(Schema before, Schema after) {
+        return before.epoch() != after.epoch()
+                && after.keyspaces().values().stream()
+                        .flatMap(keyspace -> keyspace.tables().values().stream())
+                        .anyMatch(table -> table.incarnation() > before.epoch());
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> truncate(TableSchema table, Duration timeout) {
+        CompletionStage<Long> committed =
+                new TableTruncation(metadata.service(), metadata.timer(), metadata.service()::isUp)
+                        .begin(table, timeout);
+        return committed == null ? null : committed.thenAccept(this::requireApplied);
+    }
+
+    private void requireApplied(long epoch) {
+        RuntimeException failure = applyFailure;
+        if (failedEpoch == epoch && failure != null) {
+            throw failure;
         }
     }
 
@@ -252,12 +284,19 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             for (ClusterNode node : state.nodes().values()) {
                 nodes.merge(node.location().dataCenter(), 1, Integer::sum);
             }
+            Set<UUID> freshIds = new HashSet<>();
+            Supplier<UUID> ids =
+                    () -> {
+                        UUID id = tableIds.get();
+                        freshIds.add(id);
+                        return id;
+                    };
             DdlContext context =
                     new DdlContext(
                             nodes,
                             DEFAULT_REPLICATION_FACTOR,
                             wallMicros,
-                            tableIds,
+                            ids,
                             allowUnsafeExpiration,
                             functions,
                             views);
@@ -265,6 +304,10 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             author.authorization().accept(schema);
             DdlPlan made = planner.apply(schema, context);
             SchemaTransformation transformation = made.transformation();
+            if (transformation instanceof SchemaTransformation.CreateTable(var table)) {
+                long first = firstIncarnation(table, freshIds.contains(table.id()), state);
+                transformation = new SchemaTransformation.CreateTable(table.withIncarnation(first));
+            }
             if (transformation != null) {
                 tables.requireUsable(schema, schema.apply(transformation));
                 if (guardrails != null) {
@@ -277,6 +320,19 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
             }
             plan = made;
             return transformation == null ? null : withCreatorGrants(transformation, state);
+        }
+
+        /// A dropped table may have had the id, unless it is fresh. A view shares the incarnation of its base table,
+        /// because a view update has the epoch of its base write.
+        private static long firstIncarnation(
+                TableSchema table, boolean isIdFresh, ClusterState state) {
+            ViewSchema view = table.view();
+            if (view != null) {
+                return Objects.requireNonNull(state.schema().table(view.baseId())).incarnation();
+            }
+            return isIdFresh || state.featureLevel() < FeatureLevel.SIX
+                    ? 0
+                    : state.schema().epoch() + 1;
         }
 
         /// A view gets none: its permissions are those of its base table.

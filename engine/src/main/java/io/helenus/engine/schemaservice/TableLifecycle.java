@@ -39,14 +39,15 @@ public interface TableLifecycle {
     /// @return whether all files are gone; if not, the next start retries
     boolean finishDrops() throws IOException;
 
-    /// Truncates the views of tables whose truncation was interrupted. After replay, before any write.
-    void finishTruncations();
+    /// Finishes the truncations that the last process had not: empties the tables that hold an ended incarnation, and
+    /// the views of tables that were truncated without one. After replay, before any write.
+    void finishTruncations(Schema schema);
 
     /// Rejects table options that storage cannot use: once in the metadata log, they would fail every start.
     /// Any thread.
     void requireUsable(Schema before, Schema after);
 
-    /// Creates and alters tables before the new schema becomes visible.
+    /// Creates, alters and truncates tables before the new schema becomes visible.
     void prepare(Schema before, Schema after);
 
     /// Drops the tables and indexes that the new schema no longer has.

@@ -117,7 +117,10 @@ final class LogReplay {
                 replayed.keep();
             } else if (isRefused) {
                 replayed.retain(part);
-            } else if (to != null && replayed.position() > flushedTo) {
+            } else if (to != null
+                    && replayed.position() > flushedTo
+                    && !to.discards(
+                            replayed.array(), replayed.offset(part), replayed.length(part))) {
                 replayed.retain(part);
                 Lane lane = lanes[laneOf(replayed, part)];
                 if (lane.filling.isFull(replayed.length(part))) {

@@ -13,6 +13,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Takes writes: each enters the write groups of its tables, goes to the commit log, and then to the memtables. Any thread.
+///
+/// Every mutation passes through here, so this is the one place that discards those of an ended incarnation.
 final class LoggedWrites {
     private final WriteRefusals refusals;
     private final FlushScheduler flushes;
@@ -81,6 +83,10 @@ final class LoggedWrites {
         refusals.requireNone();
         flushes.refuseIfFull();
         Memtable memtable = table.enterWrite();
+        if (table.discards(mutation, offset, length)) {
+            memtable.group().leave();
+            return WriteOutcome.APPLIED;
+        }
         if (table.followers() != null) {
             memtable.group().leave();
             throw new MissingViewUpdatesException(table);
@@ -148,8 +154,12 @@ final class LoggedWrites {
         }
         refusals.requireNone();
         flushes.refuseIfFull();
-        RecordParts parts = new RecordParts();
         batch.enter();
+        if (batch.firstEnded() != null) {
+            batch.leave(0, batch.count());
+            return writeRecord(batch.withoutEnded(), forced, later);
+        }
+        RecordParts parts = new RecordParts();
         try {
             batch.requireFollowed();
             for (int i = 0; i < batch.count(); i++) {

@@ -118,12 +118,24 @@ public final class StorageEngine implements AutoCloseable {
     /// @throws io.helenus.engine.storage.manifest.ManifestException if its manifest is damaged; the
     ///     commit log then keeps what it has of the table
     public TableStore openTable(TableName name, TableSettings settings) throws IOException {
-        return open(name, settings, new ManifestEdit());
+        return openTable(name, settings, 0);
+    }
+
+    /// @param incarnation of the table if it has no files; otherwise its manifest decides
+    public TableStore openTable(TableName name, TableSettings settings, long incarnation)
+            throws IOException {
+        return open(name, settings, new ManifestEdit().incarnation(incarnation));
     }
 
     /// Makes a table that is new to the schema, after [#start]. Another one may have had its id: nothing of
     /// that comes back, neither from files that are still there nor from the commit log.
     public TableStore createTable(TableName name, TableSettings settings) throws IOException {
+        return createTable(name, settings, 0);
+    }
+
+    /// @param incarnation see [TableStore#incarnation]
+    public TableStore createTable(TableName name, TableSettings settings, long incarnation)
+            throws IOException {
         Path directory = name.directoryIn(options.dataDirectory());
         List<Path> unknown = new ArrayList<>();
         long next =
@@ -136,7 +148,10 @@ public final class StorageEngine implements AutoCloseable {
                 open(
                         name,
                         settings,
-                        new ManifestEdit().replayPosition(logPosition()).nextGeneration(next));
+                        new ManifestEdit()
+                                .replayPosition(logPosition())
+                                .nextGeneration(next)
+                                .incarnation(incarnation));
         unlogged.reset(created);
         return created;
     }

@@ -5,6 +5,8 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.flush.CountedMemtable;
 import io.helenus.engine.storage.flush.ReplayableWrites;
 import io.helenus.engine.storage.flush.TableFlusher;
+import io.helenus.engine.storage.incarnation.EndedIncarnationException;
+import io.helenus.engine.storage.incarnation.Incarnation;
 import io.helenus.engine.storage.index.IndexParts;
 import io.helenus.engine.storage.index.TableIndexes;
 import io.helenus.engine.storage.manifest.Component;
@@ -70,6 +72,7 @@ public final class TableStore {
     private final DamagedFiles damaged;
     private final SnapshotWriter copies;
     private final TableVerification verification;
+    private final Incarnation incarnation;
     private final long idHigh;
     private final long idLow;
 
@@ -105,6 +108,7 @@ public final class TableStore {
         files.createDirectories(directory);
         remains = new TableRemains(files, directory);
         manifest = Manifest.open(files, directory, name.id(), initial);
+        incarnation = new Incarnation(manifest.incarnation(), engine::nanoTime);
         idHigh = name.id().getMostSignificantBits();
         idLow = name.id().getLeastSignificantBits();
         flusher = new TableFlusher(this);
@@ -333,8 +337,14 @@ public final class TableStore {
         return manifest.truncatedAtMicros();
     }
 
-    /// Whether it was truncated in so many last nanoseconds, as far as this process knows. Clocks that are set do not
-    /// matter.
+    /// The same for deciding by time whether a write predates a truncation. 0 once the table has an incarnation: a
+    /// node that was down empties the table long after the `TRUNCATE`.
+    public long legacyTruncatedAtMicros() {
+        long micros = truncatedAtMicros();
+        return hasEnded(0) ? 0 : micros;
+    }
+
+    /// Whether [#truncate] has emptied it within some time, as far as this process knows.
     public boolean isTruncatedWithin(long nanos) {
         return isTruncated && engine.nanoTime() - truncatedNanos <= nanos;
     }
@@ -352,6 +362,51 @@ public final class TableStore {
     /// Whether it has been told to, and has not done so yet.
     public boolean isTruncating() {
         return flusher.isTruncating();
+    }
+
+    // ---- Incarnations
+
+    /// The incarnation of the stored rows. Take it before reading rows that are to be written elsewhere, and use it as
+    /// the schema epoch of their mutations.
+    public long incarnation() {
+        return incarnation.stored();
+    }
+
+    /// Whether a schema epoch belongs to an earlier incarnation.
+    public boolean hasEnded(long schemaEpoch) {
+        return incarnation.hasEnded(schemaEpoch);
+    }
+
+    /// Whether a mutation belongs to an earlier incarnation, so that storage discards it.
+    public boolean discards(byte[] mutation, int offset, int length) {
+        return incarnation.discards(mutation, offset, length);
+    }
+
+    /// Whether the `TRUNCATE` that began the current incarnation may still be running on other nodes.
+    public boolean isIncarnationChanging() {
+        return incarnation.isChanging();
+    }
+
+    /// Ends the current incarnation: discards its mutations from now on, and removes its rows. Does not block. No
+    /// mutation of the new incarnation may be written until the result is complete. If that fails, the old rows are
+    /// still readable, and the caller must not serve them.
+    public CompletableFuture<Void> beginIncarnation(long schemaEpoch) {
+        incarnation.endBefore(schemaEpoch);
+        return flusher.beginIncarnation(schemaEpoch, () -> incarnation.emptied(schemaEpoch));
+    }
+
+    /// Adds finished files from another node or an archive, durably and all at once.
+    ///
+    /// @param of the [#incarnation] before their source was read
+    /// @throws EndedIncarnationException if it has ended; the files are deleted then
+    public void addFiles(Collection<SSTable> added, long of) throws IOException {
+        synchronized (fileLock) {
+            if (hasEnded(of)) {
+                giveUp(added);
+                throw new EndedIncarnationException(toString());
+            }
+            replace(List.of(), added);
+        }
     }
 
     // ---- Flush, truncate

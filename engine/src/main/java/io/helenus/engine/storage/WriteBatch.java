@@ -127,13 +127,38 @@ public final class WriteBatch {
         for (int i = 0; i < count; i++) {
             all.addWithLogRow(tables[i], arrays[i], offsets[i], lengths[i]);
         }
+        return withViewsOfThis(all);
+    }
+
+    /// The table of the first part that belongs to an ended incarnation; null if there is none.
+    public @Nullable TableStore firstEnded() {
+        for (int i = 0; i < count; i++) {
+            if (tables[i].discards(arrays[i], offsets[i], lengths[i])) {
+                return tables[i];
+            }
+        }
+        return null;
+    }
+
+    /// A batch without the parts of ended incarnations. It borrows this one's bytes.
+    WriteBatch withoutEnded() {
+        WriteBatch left = new WriteBatch();
+        for (int i = 0; i < count; i++) {
+            if (!tables[i].discards(arrays[i], offsets[i], lengths[i])) {
+                left.add(tables[i], arrays[i], offsets[i], lengths[i]);
+            }
+        }
+        return withViewsOfThis(left);
+    }
+
+    private WriteBatch withViewsOfThis(WriteBatch other) {
         for (int i = 0; asked != null && i < Math.min(count, asked.length); i++) {
             AttachedViews who = asked[i];
             if (who != null) {
-                all.follows(tables[i], who);
+                other.follows(tables[i], who);
             }
         }
-        return all;
+        return other;
     }
 
     private void addWithLogRow(TableStore table, byte[] mutation, int offset, int length) {
@@ -149,7 +174,11 @@ public final class WriteBatch {
         if (!isEvent) {
             add(table, mutation, offset, mark - offset);
         }
-        add(log.store(), log.rowOf(mutation, offset, mark, end));
+        // A write that is concurrent with a TRUNCATE is acknowledged, so the feed has it before the
+        // event.
+        if (!table.discards(mutation, offset, length) || table.isIncarnationChanging()) {
+            add(log.store(), log.rowOf(mutation, offset, mark, end));
+        }
     }
 
     /// The memtable that a part goes to, from when its write group was entered.

@@ -19,6 +19,7 @@
 /// | `index`          | the index components of SSTables             |
 /// | `snapshot`       | snapshots and incremental backups            |
 /// | `verification`   | which data repair has verified               |
+/// | `incarnation`    | which mutations predate a `TRUNCATE`         |
 /// | `files`          | the file system interface                    |
 ///
 /// # Data directory

@@ -108,7 +108,7 @@ final class Completion {
             boolean isGone =
                     table == null
                             || isLate
-                                    && table.store().truncatedAtMicros()
+                                    && table.store().legacyTruncatedAtMicros()
                                             >= record.committedMicros();
             byte[] mutation = isGone ? PartitionState.NO_MUTATION : write.mutation();
             AttemptId attempt = record.attempt();

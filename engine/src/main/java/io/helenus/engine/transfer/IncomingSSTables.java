@@ -18,6 +18,7 @@ public final class IncomingSSTables implements AutoCloseable {
 
     private final TableStore table;
     private final long startNanos;
+    private final long incarnation;
     private final List<SSTable> finished = new ArrayList<>();
     private byte[] schemaHeader = {};
     private @Nullable OpenFile open;
@@ -25,6 +26,7 @@ public final class IncomingSSTables implements AutoCloseable {
     public IncomingSSTables(TableStore table) {
         this.table = table;
         startNanos = table.engine().nanoTime();
+        incarnation = table.incarnation();
     }
 
     /// Copies a slice of one of this node's own SSTables.
@@ -87,12 +89,13 @@ public final class IncomingSSTables implements AutoCloseable {
         long partitions =
                 files.stream().mapToLong(file -> file.reader().metadata().partitions()).sum();
         synchronized (table.fileLock()) {
-            if (table.isTruncatedWithin(table.engine().nanoTime() - startNanos)) {
+            if (table.hasEnded(incarnation)
+                    || table.isTruncatedWithin(table.engine().nanoTime() - startNanos)) {
                 throw new TransferException(
                         Reason.TRANSIENT, "Table %s was truncated meanwhile".formatted(table));
             }
             finished.clear(); // the table owns them from here on, even if this fails
-            table.replace(List.of(), files);
+            table.addFiles(files, incarnation);
         }
         return partitions;
     }

@@ -59,7 +59,8 @@ final class Counters {
                 table.store(),
                 coordinator.replicas().of("ks", ReplicationParams.simple(1)),
                 false,
-                TableOptions.DEFAULT);
+                TableOptions.DEFAULT,
+                0);
     }
 
     /// What became of an addition.

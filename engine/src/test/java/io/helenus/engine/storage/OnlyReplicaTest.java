@@ -63,7 +63,8 @@ final class OnlyReplicaTest {
                         table.store(),
                         coordinator.replicas().of("ks", REPLICATION),
                         false,
-                        TableOptions.DEFAULT);
+                        TableOptions.DEFAULT,
+                        0);
     }
 
     private static Member member(int number) {

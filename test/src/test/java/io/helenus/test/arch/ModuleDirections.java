@@ -555,6 +555,7 @@ abstract class ModuleDirections {
                 Layer.of(
                         "engine.schemaservice",
                         "engine.proposal",
+                        "engine.messaging",
                         "engine.auth",
                         "engine.guardrails",
                         "cql",

@@ -80,6 +80,7 @@ public final class MetadataService implements ClusterMetadata {
     private volatile @Nullable ClusterState settled;
 
     private volatile long appliedEpoch;
+    private volatile long announcedEpoch;
     private volatile @Nullable String halted;
     private volatile @Nullable Network network;
     private volatile Consumer<String> onFork = _ -> {};
@@ -301,6 +302,16 @@ public final class MetadataService implements ClusterMetadata {
     @Override
     public long epoch() {
         return appliedEpoch;
+    }
+
+    /// The epoch that this node's messages carry, and that their receivers must reach first.
+    public long messageEpoch() {
+        return Math.max(appliedEpoch, announcedEpoch);
+    }
+
+    /// Makes messages carry the epoch that is being applied, before its listeners have finished. On the applier.
+    public void announce(long epoch) {
+        announcedEpoch = epoch;
     }
 
     @Override

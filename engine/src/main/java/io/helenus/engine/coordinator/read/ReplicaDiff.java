@@ -28,7 +28,7 @@ public final class ReplicaDiff {
     public record Missing(ReplicaNode replica, ByteWriter mutation) {}
 
     /// A replica's answer beside what all of them together know.
-    private static final class Side {
+    private final class Side {
         private final ReplicaNode replica;
         private final ReadResponseCursor cursor;
         private final Map<ByteBuffer, MutationWriter> mutations = new LinkedHashMap<>();
@@ -48,7 +48,7 @@ public final class ReplicaDiff {
                     _ ->
                             new MutationWriter(new ByteWriter())
                                     .begin(
-                                            0,
+                                            incarnation,
                                             RowKeys.token(key, offset),
                                             key,
                                             offset + RowKeys.PARTITION_KEY_OFFSET,
@@ -88,7 +88,13 @@ public final class ReplicaDiff {
 
     private final EntryEquality equality = new EntryEquality();
     private final List<Missing> missing = new ArrayList<>();
+    private final long incarnation;
     private boolean reversed;
+
+    /// @param incarnation of the table before the replicas were read, so that they discard the rows if it has ended since
+    public ReplicaDiff(long incarnation) {
+        this.incarnation = incarnation;
+    }
 
     /// @return nothing if all have answered the same
     public List<Missing> compare(ReadRound.Result result) {

@@ -305,7 +305,8 @@ public final class ReplicaReadMerger implements RowAccess {
         if (result.answers().size() == 1 || !compares) {
             return result;
         }
-        List<ReplicaDiff.Missing> missing = new ReplicaDiff().compare(result);
+        List<ReplicaDiff.Missing> missing =
+                new ReplicaDiff(command.table().incarnation()).compare(result);
         if (missing.isEmpty()) {
             return result;
         }

@@ -164,7 +164,7 @@ public final class ReplayWriter {
                 return;
             }
             ReplicatedTable table = tables.apply(id);
-            if (table == null || table.store().truncatedAtMicros() >= begunMicros) {
+            if (table == null || table.store().legacyTruncatedAtMicros() >= begunMicros) {
                 last = null;
                 return;
             }

@@ -13,6 +13,7 @@ import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.PurgingCursor;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -135,6 +136,21 @@ public final class TableFlusher {
 
     /// @param others that are to be truncated, too
     public CompletableFuture<Void> truncate(List<UUID> others) {
+        return truncate(others, null);
+    }
+
+    /// Truncates the table for a new incarnation. The cluster has committed that already, so it goes before all
+    /// flushes, and is not given up for lack of a snapshot.
+    ///
+    /// @param emptied runs under the file lock, once the old rows are gone
+    public CompletableFuture<Void> beginIncarnation(long schemaEpoch, Runnable emptied) {
+        return truncate(List.of(), new NextIncarnation(schemaEpoch, emptied));
+    }
+
+    private record NextIncarnation(long schemaEpoch, Runnable emptied) {}
+
+    private CompletableFuture<Void> truncate(
+            List<UUID> others, @Nullable NextIncarnation incarnation) {
         Truncate step;
         synchronized (table.viewLock()) {
             if (table.isClosed()) {
@@ -142,7 +158,7 @@ public final class TableFlusher {
             }
             table.view().active().group().closeSoon();
             long position = engine.logPosition();
-            step = new Truncate(switchMemtable(), position, others);
+            step = new Truncate(switchMemtable(), position, others, incarnation);
             steps.add(step);
         }
         closeGroup(step.before);
@@ -214,14 +230,13 @@ public final class TableFlusher {
         }
     }
 
-    /// What is to be done first: the oldest truncation if it keeps no snapshot, else the oldest step.
+    /// What is to be done first: the oldest truncation that need not wait for flushes, else the oldest step.
     private @Nullable Step next() {
         synchronized (table.viewLock()) {
-            if (!keepsSnapshots()) {
-                for (Step step : steps) {
-                    if (step instanceof Truncate) {
-                        return step;
-                    }
+            for (Step step : steps) {
+                if (step instanceof Truncate truncate
+                        && (truncate.incarnation != null || !keepsSnapshots())) {
+                    return step;
                 }
             }
             return steps.peek();
@@ -347,11 +362,17 @@ public final class TableFlusher {
         final CountedMemtable before;
         final long positionBefore; // log position of the first switch
         private final List<UUID> others;
+        private final @Nullable NextIncarnation incarnation;
         @Nullable CountedMemtable last;
         long position; // of the second
         boolean kept; // by a snapshot
 
-        Truncate(CountedMemtable before, long positionBefore, List<UUID> others) {
+        Truncate(
+                CountedMemtable before,
+                long positionBefore,
+                List<UUID> others,
+                @Nullable NextIncarnation incarnation) {
+            this.incarnation = incarnation;
             this.before = before;
             this.positionBefore = positionBefore;
             this.others = others;
@@ -407,22 +428,36 @@ public final class TableFlusher {
             List<CountedMemtable> goneMemtables = new ArrayList<>(flushed);
             goneMemtables.addAll(unwanted);
             boolean keep = !kept && keepsSnapshots();
-            SSTable parting = keep ? write(unwanted) : null;
+            SSTable parting = keep ? writeForSnapshot(unwanted) : null;
             synchronized (table.fileLock()) {
                 List<SSTable> gone = table.sstables();
                 if (keep) {
-                    snapshot(gone, parting);
+                    try {
+                        snapshot(gone, parting);
+                    } catch (IOException | UncheckedIOException e) {
+                        if (incarnation == null) {
+                            throw e;
+                        }
+                        engine.listener().onSnapshotFailure(table, e);
+                    }
                     kept = true;
                 }
-                table.noteTruncation();
                 ManifestEdit edit =
                         new ManifestEdit()
                                 .truncated(engine.wallMicros(), position)
                                 .replayPosition(position);
+                if (incarnation == null) {
+                    table.noteTruncation();
+                } else {
+                    edit.incarnation(incarnation.schemaEpoch());
+                }
                 if (!others.isEmpty()) {
                     edit.truncationsToFollow(others);
                 }
                 if (publish(goneMemtables, gone, edit)) {
+                    if (incarnation != null) {
+                        incarnation.emptied().run();
+                    }
                     engine.unloggedChanges().reset(table);
                     if (added != null) {
                         table.copies().backUp(added);
@@ -431,6 +466,19 @@ public final class TableFlusher {
                 }
             }
             return true;
+        }
+
+        private @Nullable SSTable writeForSnapshot(List<CountedMemtable> unwanted)
+                throws IOException {
+            try {
+                return write(unwanted);
+            } catch (IOException | UncheckedIOException e) {
+                if (incarnation == null) {
+                    throw e;
+                }
+                engine.listener().onSnapshotFailure(table, e);
+                return null;
+            }
         }
 
         @Override

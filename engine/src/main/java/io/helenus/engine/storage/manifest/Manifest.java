@@ -118,7 +118,8 @@ public final class Manifest implements AutoCloseable {
         apply(changed, edit);
         boolean isLong =
                 bytes > REWRITTEN_FROM_BYTES && bytes > REWRITTEN_FROM_RATIO * rewrittenBytes;
-        boolean isRewrite = mustRewrite || isLong;
+        boolean needsNewVersion = state.incarnation == 0 && changed.incarnation != 0;
+        boolean isRewrite = mustRewrite || isLong || needsNewVersion;
         mustRewrite =
                 true; // until all of it is done: the file under the name may be another one by then
         if (isRewrite) {
@@ -150,7 +151,7 @@ public final class Manifest implements AutoCloseable {
     /// Publishes a new manifest, and leaves it open at its end.
     private BlockFile rewrite(ManifestState content) throws IOException {
         ByteWriter out = new ByteWriter(1024);
-        format.writeHeader(out);
+        format.writeHeader(out, content);
         format.writeEdit(out, content.summary(), 1);
         writeNew(files, directory, out);
         number = 1;
@@ -178,7 +179,7 @@ public final class Manifest implements AutoCloseable {
         of.forEach(edit::add);
         apply(copy, edit.nextGeneration(state.nextGeneration));
         ByteWriter out = new ByteWriter(1024);
-        format.writeHeader(out);
+        format.writeHeader(out, copy);
         format.writeEdit(out, copy.summary(), 1);
         writeNew(files, to, out);
     }
@@ -254,6 +255,11 @@ public final class Manifest implements AutoCloseable {
 
     public synchronized long replayPosition() {
         return state.replayPosition;
+    }
+
+    /// The incarnation of the table to which the files belong.
+    public synchronized long incarnation() {
+        return state.incarnation;
     }
 
     /// Microseconds; 0 if it never was. Never blocks.

@@ -17,6 +17,7 @@ public final class ManifestEdit {
     static final int ANNOUNCE = 7;
     static final int COMPONENTS = 8;
     static final int TRUNCATIONS_TO_FOLLOW = 9;
+    static final int INCARNATION = 10;
 
     private final ByteWriter items = new ByteWriter(256);
 
@@ -65,6 +66,14 @@ public final class ManifestEdit {
 
     public ManifestEdit truncated(long atMicros, long position) {
         items.writeByte(TRUNCATED).writeLong(atMicros).writeLong(position);
+        return this;
+    }
+
+    /// Says to which incarnation the table's files belong. 0 is the default, and is not written.
+    public ManifestEdit incarnation(long epoch) {
+        if (epoch != 0) {
+            items.writeByte(INCARNATION).writeLong(epoch);
+        }
         return this;
     }
 

@@ -12,7 +12,10 @@ final class ManifestFormat {
     static final int HEADER_BYTES = 28;
 
     private static final int MAGIC = 0x484D_414E; // HMAN
-    private static final int VERSION = 2;
+    private static final int VERSION = 3;
+
+    /// Without an incarnation. Still written for such tables, so that a node can be rolled back below feature level 6.
+    private static final int VERSION_2 = 2;
 
     /// The first one: without components.
     private static final int VERSION_1 = 1;
@@ -39,8 +42,8 @@ final class ManifestFormat {
     /// @param isPresentVersion whether it may be appended to
     record Read(int edits, int validBytes, boolean isPresentVersion) {}
 
-    void writeHeader(ByteWriter out) {
-        out.writeInt(MAGIC).writeInt(VERSION);
+    void writeHeader(ByteWriter out, ManifestState content) {
+        out.writeInt(MAGIC).writeInt(content.incarnation == 0 ? VERSION_2 : VERSION);
         out.writeLong(tableId.getMostSignificantBits());
         out.writeLong(tableId.getLeastSignificantBits());
         out.writeInt(crc(out.array(), out.length() - HEADER_CRC_AT, HEADER_CRC_AT));
@@ -87,7 +90,7 @@ final class ManifestFormat {
         if (number == 0) {
             throw new ManifestException(file, at, "there is no edit");
         }
-        boolean isPresentVersion = ByteWriter.getInt(bytes, VERSION_AT) == VERSION;
+        boolean isPresentVersion = ByteWriter.getInt(bytes, VERSION_AT) != VERSION_1;
         return new Read(number, at, isPresentVersion);
     }
 
@@ -106,7 +109,7 @@ final class ManifestFormat {
         if (NewerVersionException.isNewer(version, VERSION)) {
             throw new NewerVersionException(file.toString(), version, VERSION);
         }
-        if (version != VERSION && version != VERSION_1) {
+        if (version < VERSION_1 || version > VERSION) {
             throw new ManifestException(file, VERSION_AT, "version is " + version);
         }
         UUID found =

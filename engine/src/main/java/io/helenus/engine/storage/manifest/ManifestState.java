@@ -23,6 +23,7 @@ final class ManifestState {
     long replayPosition;
     long truncatedAtMicros;
     long truncatedPosition;
+    long incarnation;
     List<UUID> truncationsToFollow = List.of();
     long nextGeneration = 1;
 
@@ -102,6 +103,7 @@ final class ManifestState {
                     truncatedAtMicros = items.readLong();
                     truncatedPosition = items.readLong();
                 }
+                case ManifestEdit.INCARNATION -> incarnation = items.readLong();
                 case ManifestEdit.TRUNCATIONS_TO_FOLLOW -> truncationsToFollow(items);
                 case ManifestEdit.NEXT_GENERATION ->
                         nextGeneration = Math.max(nextGeneration, items.readVarint());
@@ -214,6 +216,6 @@ final class ManifestState {
         if (!truncationsToFollow.isEmpty()) {
             edit.truncationsToFollow(truncationsToFollow);
         }
-        return edit.nextGeneration(nextGeneration);
+        return edit.incarnation(incarnation).nextGeneration(nextGeneration);
     }
 }

@@ -6,8 +6,8 @@
 /// | part   | field    | type         | meaning                                              |
 /// |--------|----------|--------------|------------------------------------------------------|
 /// | header | magic    | 4 bytes      | `HMAN`                                               |
-/// | header | version  | u32          | 2; 1 is the same without components; a higher one is |
-/// |        |          |              | refused                                              |
+/// | header | version  | u32          | 3; 2 without an incarnation; 1 also without          |
+/// |        |          |              | components. A higher one is refused                  |
 /// | header | table id | 16 bytes     | detects a file copied from another table             |
 /// | header | crc      | u32          | CRC32C of the fields before                          |
 /// | edit   | length   | u32          | of the items                                         |
@@ -36,6 +36,7 @@
 /// |                 |      | that they belong to                                                  |
 /// | truncations to  |    9 | count: varint; table ids: 16 bytes each. Tables (views) that must be |
 /// | follow          |      | truncated with this one; empty once that is done                     |
+/// | incarnation     |   10 | i64: the schema epoch at which the incarnation of the files began    |
 ///
 /// A component is a file derived from an SSTable and stored next to it, `<generation>.sst.<kind>-<id>`, such as an
 /// index part. A component that is not in the manifest is deleted at startup.
@@ -43,8 +44,8 @@
 /// [io.helenus.engine.storage.manifest.MissingRanges] is a separate file with the token ranges of discarded SSTables.
 ///
 /// A new manifest consists of the header and one edit with the full state. It is written under a temporary name,
-/// fsynced and renamed. The manifest is rewritten when it has grown long, when its last edit is torn, and before
-/// the first change to a version 1 file.
+/// fsynced and renamed. The manifest is rewritten when it has grown long, when its last edit is torn, before
+/// the first change to a version 1 file, and when it gets its first incarnation.
 ///
 /// **Torn writes.** A crash can leave the last edit incomplete: either the file ends inside it, or one of its
 /// 512-byte sectors was never written and reads as zeros. Such an edit was never acknowledged and is ignored. Any

@@ -295,7 +295,7 @@ public final class ViewCheck {
         MutationWriter mutation =
                 new MutationWriter()
                         .begin(
-                                0,
+                                view.incarnation(),
                                 RowKeys.token(partition, 0),
                                 partition,
                                 RowKeys.PARTITION_KEY_OFFSET,

@@ -13,8 +13,10 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.schemaservice.TableTruncation;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +25,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The tables of a process, by the schema that its node has. Simulated clusters have no roles.
-record Catalog(DataNode node, StorageEngine storage, ClusterReplicas replicas)
+record Catalog(
+        DataNode node, StorageEngine storage, ClusterReplicas replicas, TableTruncation truncation)
         implements SchemaAuthority, Tables, Roles {
     @Override
     public Schema current() {
@@ -38,6 +41,11 @@ record Catalog(DataNode node, StorageEngine storage, ClusterReplicas replicas)
             Author author) {
         return CompletableFuture.failedStage(
                 new UnsupportedOperationException("Clients do not change the schema"));
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> truncate(TableSchema table, Duration timeout) {
+        return truncation.begin(table, timeout);
     }
 
     @Override
@@ -72,6 +80,7 @@ record Catalog(DataNode node, StorageEngine storage, ClusterReplicas replicas)
                 store,
                 replicas.of(keyspace.name(), keyspace.replication()),
                 table.hasStatic(),
-                table.options());
+                table.options(),
+                table.incarnation());
     }
 }

@@ -99,9 +99,14 @@ public final class DataNode {
         return state().schema();
     }
 
+    /// Takes effect later if the node has to empty tables first.
     public void follow(ClusterState next) {
         ClusterState before = state;
         if (before != null && next.epoch() <= before.epoch()) {
+            return;
+        }
+        if (process != null
+                && !process.storage().holdsIncarnationsOf(next.schema(), () -> follow(next))) {
             return;
         }
         state = next;

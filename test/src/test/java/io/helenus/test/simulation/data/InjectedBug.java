@@ -250,9 +250,9 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a hint outlives the truncation of its table",
-                                "hints/HintSender.java",
-                                "truncatedAtMicros(table) >= begunMicros",
-                                "truncatedAtMicros(table) < 0")));
+                                "storage/incarnation/Incarnation.java",
+                                "least != 0",
+                                "least < 0")));
     }
 
     private static List<SeededBug> ofCountersAndBatches() {

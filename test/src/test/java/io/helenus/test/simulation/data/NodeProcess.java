@@ -41,6 +41,7 @@ import io.helenus.engine.repair.service.RepairService;
 import io.helenus.engine.repair.service.RepairSettings;
 import io.helenus.engine.replica.HintSink;
 import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schemaservice.TableTruncation;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.engine.topology.RangeMovements;
@@ -258,7 +259,17 @@ public final class NodeProcess {
         replicas = placed;
         FollowedCluster epochs = new FollowedCluster(this, cluster, new PlacementUpdater(placed));
         followed = epochs;
-        Catalog catalog = new Catalog(node, storage.engine(), placed);
+        Catalog catalog =
+                new Catalog(
+                        node,
+                        storage.engine(),
+                        placed,
+                        new TableTruncation(
+                                epochs,
+                                this::later,
+                                other ->
+                                        other.hostId().equals(node.hostId())
+                                                || sees(other.endpoint())));
         Coordinator coordinator =
                 new Coordinator(
                         storage.engine(),

@@ -1,5 +1,7 @@
 package io.helenus.test.simulation.data;
 
+import static io.helenus.test.simulation.Simulation.SECOND;
+
 import io.helenus.commitlog.CommitLog;
 import io.helenus.commitlog.CommitLogEnvironment;
 import io.helenus.commitlog.CommitLogOptions;
@@ -9,6 +11,7 @@ import io.helenus.engine.changelog.ChangeLogWriter;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.schema.FileOptions;
 import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
@@ -27,8 +30,10 @@ import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /// The tables of a process with their commit log, on the disk of its node.
@@ -45,6 +50,7 @@ public final class NodeStorage implements StorageListener {
     private final DataCluster cluster;
     private final StorageEngine engine;
     private final NodeCompactions compactions;
+    private CompletableFuture<?> emptying = CompletableFuture.completedFuture(null);
 
     NodeStorage(NodeProcess process, DataCluster cluster, RandomGenerator random) {
         this.process = process;
@@ -96,6 +102,8 @@ public final class NodeStorage implements StorageListener {
         process.drive(log.prepareAgent());
         process.drive(log.syncAgent());
         engine.start(log, ReplayOptions.DEFAULT);
+        // The node may have followed its cluster while it was down.
+        boolean _ = holdsIncarnationsOf(process.node.schema(), () -> {});
         compactions.start();
     }
 
@@ -130,6 +138,29 @@ public final class NodeStorage implements StorageListener {
                 store.logChangesTo(new ChangeLogWriter(table, engine.table(log.id())));
             }
         }
+    }
+
+    /// Whether no table holds an incarnation that has ended in a schema. If one does, this begins to empty it.
+    ///
+    /// @param retry runs when it is worth asking again
+    boolean holdsIncarnationsOf(Schema schema, Runnable retry) {
+        if (emptying.isDone()) {
+            List<CompletableFuture<Void>> begun = new ArrayList<>();
+            for (TableStore store : engine.tables()) {
+                TableSchema table = schema.table(store.name().id());
+                if (table != null && store.incarnation() < table.incarnation()) {
+                    begun.add(store.beginIncarnation(table.incarnation()));
+                }
+            }
+            if (begun.isEmpty()) {
+                return true;
+            }
+            emptying = CompletableFuture.allOf(begun.toArray(CompletableFuture[]::new));
+        }
+        var _ =
+                emptying.whenComplete(
+                        (_, failure) -> process.later(failure == null ? 0 : SECOND, retry));
+        return false;
     }
 
     /// The schema has changed.
@@ -185,7 +216,9 @@ public final class NodeStorage implements StorageListener {
     private void openTable(TableSchema table) throws IOException {
         TableStore store =
                 engine.openTable(
-                        new TableName(table.id(), table.keyspace(), table.name()), settings(table));
+                        new TableName(table.id(), table.keyspace(), table.name()),
+                        settings(table),
+                        table.incarnation());
         compactions.opened(store, table);
     }
 

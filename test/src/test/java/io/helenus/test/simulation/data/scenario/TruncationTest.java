@@ -98,8 +98,7 @@ final class TruncationTest {
         cluster.nodes.forEach(other -> cluster.network.block(silent.index, other.index));
         ask(Query.of(QUORUM, "INSERT INTO s (k, v) VALUES (?, ?)", KEY, 7));
         cluster.network.healAll();
-        ask(Query.of(ALL, "TRUNCATE s"));
-
+        Answer _ = new QuietReader(cluster).read(Query.of(ALL, "TRUNCATE s"));
         simulation.runFor(60 * SECOND);
 
         Answer found =
