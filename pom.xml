@@ -40,6 +40,7 @@
     <test.heap>1g</test.heap>
     <test.forks>1</test.forks>
     <test.flags/>
+    <engine.tests.moved>${skipTests}</engine.tests.moved>
     <test.excluded>ci,thorough</test.excluded>
     <helenus.ci>false</helenus.ci>
     <helenus.thorough>false</helenus.thorough>
@@ -326,6 +327,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
@@ -526,6 +532,23 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- On another JDK each module's tests get one JVM, and Maven starts a module only when its dependencies have
+           passed their tests. So the engine's tests run from a module of their own, unless -Dtest selects some. -->
+      <id>parallel-engine-tests</id>
+      <activation>
+        <jdk>!25</jdk>
+        <property>
+          <name>!test</name>
+        </property>
+      </activation>
+      <modules>
+        <module>test/engine</module>
+      </modules>
+      <properties>
+        <engine.tests.moved>true</engine.tests.moved>
+      </properties>
     </profile>
     <profile>
       <!-- Maven itself runs on a JDK 25: the compiler stays warm from one module to the next, and two JVMs share

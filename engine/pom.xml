@@ -168,6 +168,8 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- See the profile parallel-engine-tests. -->
+          <skipTests>${engine.tests.moved}</skipTests>
           <systemPropertyVariables>
             <io.netty.customResourceLeakDetector>io.helenus.engine.transport.NotedLeaks</io.netty.customResourceLeakDetector>
           </systemPropertyVariables>

@@ -7,6 +7,8 @@
 /// | `mvn verify` | none | the first tenth | fixed |
 /// | `mvn verify -Pci` | `helenus.ci` | all | fixed, and fresh ones that are printed |
 /// | `mvn verify -Pthorough` | `helenus.ci`, `helenus.thorough` | many times more | as with `-Pci` |
+///
+/// `.ci/run` runs the first two builds, and [SlowTestFilter] removes from the second what the first has run in full.
 @NullMarked
 package io.helenus.testing;
 
