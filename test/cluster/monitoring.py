@@ -8,55 +8,31 @@ must fire, and must resolve after its restart. Needs Debian's prometheus and pyt
     test/cluster/monitoring.py [ADDRESS_PREFIX]      (default: 127.0.36.)
 """
 
-import configparser
 import itertools
 import json
-import logging
 import math
-import os
 import re
-import ssl
 import subprocess
 import sys
-import tempfile
 import threading
 import time
 import urllib.error
 import urllib.parse
 import urllib.request
-import warnings
 from collections.abc import Callable
-from contextlib import ExitStack
 from pathlib import Path
 from typing import Any
 
+from harness import DEADLINE_SECONDS, ROOT, SecureCluster, run, say, workspace
+
 from cassandra import ConsistencyLevel
-from cassandra.auth import PlainTextAuthProvider
-from cassandra.cluster import Cluster
 from cassandra.concurrent import execute_concurrent
-from cassandra.policies import RoundRobinPolicy
 
-warnings.filterwarnings("ignore")
-logging.getLogger("cassandra").setLevel(logging.CRITICAL)
-
-ROOT = Path(__file__).resolve().parents[2]
 RULES = ROOT / "conf/monitoring/alerts.yaml"
 PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.36."
 NODES = [f"{PREFIX}{number}" for number in (1, 2, 3)]
 PROMETHEUS = f"{PREFIX}100:9090"
-DEADLINE_SECONDS = 120
 DIRECT = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-BEGIN = time.monotonic()
-
-
-def run(*command: object, stdin: str = "") -> str:
-    done = subprocess.run(list(map(str, command)), input=stdin, capture_output=True, text=True, timeout=240)
-    assert done.returncode == 0, (command, done.stdout, done.stderr)
-    return done.stdout
-
-
-def helenus(*arguments: object) -> str:
-    return run(ROOT / "tools/bin/helenus", *arguments)
 
 
 def get(address: str, path: str) -> str:
@@ -73,7 +49,7 @@ def wait_for(what: str, missing: Callable[[], object]) -> None:
         except urllib.error.URLError as error:
             rest = error
         if not rest:
-            print(f"{time.monotonic() - BEGIN:5.1f} s  {what}", flush=True)
+            say(what)
             return
         assert time.monotonic() < deadline, f"timed out: {what}: {rest}"
         time.sleep(0.5)
@@ -98,28 +74,6 @@ def start_prometheus(work: Path) -> "subprocess.Popen[bytes]":
     options = [f"--config.file={work}/prometheus.yaml", f"--storage.tsdb.path={work}/tsdb"]
     options += [f"--web.listen-address={PROMETHEUS}", "--log.level=error"]
     return subprocess.Popen(["prometheus", *options])
-
-
-def connect(security: Path) -> Any:
-    """Also lets nodetool log in."""
-    credentials = configparser.ConfigParser(interpolation=None)
-    credentials.read(security / "credentials")
-    login = credentials["PlainTextAuthProvider"]
-    os.environ.update(HELENUS_USERNAME=login["username"], HELENUS_PASSWORD=login["password"])
-    context = ssl.create_default_context(cafile=security / "ca.pem")
-    context.check_hostname = False
-    session = Cluster(
-        NODES,
-        ssl_context=context,
-        auth_provider=PlainTextAuthProvider(login["username"], login["password"]),
-        load_balancing_policy=RoundRobinPolicy(),
-        protocol_version=4,
-        connect_timeout=60,
-        control_connection_timeout=60,
-    ).connect()
-    session.default_timeout = 60
-    session.default_fetch_size = 20
-    return session
 
 
 def create_schema(session: Any) -> None:
@@ -174,18 +128,18 @@ def check_metrics() -> None:
     print(f"         promtool accepts {len(names)} metrics")
 
 
-def check_alerts() -> None:
+def check_alerts(cluster: SecureCluster) -> None:
     dead = NODES[2]
     alerts = [
         f'ALERTS{{alertname="HelenusNodeDown", instance="{dead}:9180", alertstate="firing"}}',
         f'ALERTS{{alertname="HelenusPeerDown", peer="{dead}:7000", alertstate="firing"}}',
         'ALERTS{alertname="HelenusRepairOverdue", table="brief", alertstate="firing"}',
     ]
-    helenus("cluster", "kill", dead)
+    cluster.command("kill", dead)
     wait_for("the alerts fire", lambda: [alert for alert in alerts if not query(alert)])
     wait_for("hints are pending", lambda: not query(f'helenus_hints_pending_bytes{{peer="{dead}:7000"}} > 0'))
     assert not query('ALERTS{alertname="HelenusRepairOverdue", table="items"}')
-    helenus("cluster", "restart", dead)
+    cluster.command("restart", dead)
     wait_for("the node is ready again", lambda: get(f"{dead}:9180", "/health/ready") != "ready\n")
     wait_for("the alerts resolve", lambda: [alert for alert in alerts if query(alert)])
     groups = json.loads(get(PROMETHEUS, "/api/v1/rules"))["data"]["groups"]
@@ -194,27 +148,22 @@ def check_alerts() -> None:
 
 def main() -> None:
     run("promtool", "check", "rules", RULES)
-    helenus("version")  # builds what is missing, with the user's Maven repository
-    with ExitStack() as cleanup:
-        work = Path(cleanup.enter_context(tempfile.TemporaryDirectory()))
-        os.environ.update(HOME=str(work), HELENUS_JVM_OPTS="-Xmx256m -XX:TieredStopAtLevel=1")
+    with workspace() as (work, cleanup):
         prometheus = cleanup.enter_context(start_prometheus(work))
         cleanup.callback(prometheus.kill)
-        cleanup.callback(helenus, "cluster", "stop", "--data", work / "cluster")
-        topology = ["--nodes", "dc1:3", "--first-address", NODES[0]]
-        helenus("cluster", "start", "--secure", "--data", work / "cluster", *topology)
-        session = connect(work / "cluster/security")
-        cleanup.callback(session.cluster.shutdown)
+        cluster = SecureCluster(cleanup, work / "cluster", NODES)
+        session = cluster.connect()
+        session.default_fetch_size = 20
         create_schema(session)
         stop = threading.Event()
         threading.Thread(target=load, args=(session, stop), daemon=True).start()
         cleanup.callback(stop.set)
         loaded = 'count(sum by (instance) (helenus_requests_total{operation="write"}) > 20) == 3'
         wait_for("Prometheus sees writes on three nodes", lambda: not query(loaded))
-        helenus("node", "-h", NODES[0], "flush")
+        cluster.helenus("node", "-h", NODES[0], "flush")
         check_dashboard()
         check_metrics()
-        check_alerts()
+        check_alerts(cluster)
 
 
 main()

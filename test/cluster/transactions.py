@@ -10,45 +10,31 @@ transfers. Needs python3-cassandra.
 """
 
 import collections
-import configparser
 import itertools
-import logging
 import os
 import random
-import signal
-import ssl
-import subprocess
 import sys
-import tempfile
 import threading
 import time
 import uuid
-import warnings
 from collections.abc import Callable
 from concurrent.futures import Future, ThreadPoolExecutor
-from contextlib import ExitStack
-from pathlib import Path
 from typing import Any
 
+from harness import DEADLINE_SECONDS, SecureCluster, say, workspace
+
 from cassandra import OperationTimedOut, RequestExecutionException
-from cassandra.auth import PlainTextAuthProvider
-from cassandra.cluster import Cluster, NoHostAvailable
+from cassandra.cluster import NoHostAvailable
 from cassandra.connection import ConnectionException
-from cassandra.policies import ConstantReconnectionPolicy, FallthroughRetryPolicy, RoundRobinPolicy
+from cassandra.policies import ConstantReconnectionPolicy, FallthroughRetryPolicy
 
-warnings.filterwarnings("ignore")
-logging.getLogger("cassandra").setLevel(logging.CRITICAL)
-
-HELENUS = Path(__file__).resolve().parents[2] / "tools/bin/helenus"
 PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.46."
 NODES = [f"{PREFIX}{number}" for number in (1, 2, 3)]
 ACCOUNTS = range(5)
 OPENING_BALANCE = 100
 PHASE_SECONDS = 2
 ATTEMPT_SECONDS = 3
-DEADLINE_SECONDS = 120
 RETRIED = (RequestExecutionException, OperationTimedOut, NoHostAvailable, ConnectionException)
-BEGIN = time.monotonic()
 
 TRANSFER = """
     BEGIN TRANSACTION USING REQUEST TOKEN :request
@@ -60,40 +46,6 @@ TRANSFER = """
       END IF
     COMMIT TRANSACTION"""
 READ_ALL = "BEGIN TRANSACTION {lets} SELECT {references}; COMMIT TRANSACTION"
-
-
-def say(text: str) -> None:
-    print(f"{time.monotonic() - BEGIN:5.1f} s  {text}", flush=True)
-
-
-def cluster(work: str, *arguments: str) -> None:
-    command = [str(HELENUS), "cluster", *arguments, "--data", f"{work}/cluster"]
-    # Short-lived JVMs do not repay the optimizing compiler.
-    environment = {"HELENUS_JVM_OPTS": "-XX:TieredStopAtLevel=1"} | dict(os.environ, HOME=work)
-    done = subprocess.run(command, capture_output=True, text=True, timeout=240, env=environment)
-    assert done.returncode == 0, (command, done.stdout, done.stderr)
-
-
-def connect(security: Path, username: str = "", password: str = "") -> Any:
-    """Logs in as the superuser by default."""
-    credentials = configparser.ConfigParser(interpolation=None)
-    credentials.read(security / "credentials")
-    login = credentials["PlainTextAuthProvider"]
-    context = ssl.create_default_context(cafile=security / "ca.pem")
-    context.check_hostname = False
-    session = Cluster(
-        NODES,
-        ssl_context=context,
-        auth_provider=PlainTextAuthProvider(username or login["username"], password or login["password"]),
-        load_balancing_policy=RoundRobinPolicy(),
-        default_retry_policy=FallthroughRetryPolicy(),
-        reconnection_policy=ConstantReconnectionPolicy(0.5, None),
-        protocol_version=4,
-        connect_timeout=60,
-        control_connection_timeout=60,
-    ).connect(wait_for_all_pools=True)
-    session.default_timeout = 60
-    return session
 
 
 class Bank:
@@ -193,18 +145,15 @@ def create_schema(session: Any, password: str) -> None:
 
 
 def main() -> None:
-    signal.signal(signal.SIGTERM, lambda *_: sys.exit("terminated"))  # so that the cluster is stopped
-    with ExitStack() as cleanup:
-        work = cleanup.enter_context(tempfile.TemporaryDirectory())
-        cleanup.callback(cluster, work, "stop")
-        cluster(work, "start", "--secure", "--nodes", "dc1:3", "--first-address", NODES[0])
+    with workspace() as (work, cleanup):
+        cluster = SecureCluster(cleanup, work / "cluster", NODES)
         say("three nodes are up")
-        security, password = Path(work, "cluster/security"), os.urandom(12).hex()
-        superuser = connect(security)
+        password = os.urandom(12).hex()
+        superuser = cluster.connect()
         with superuser.cluster:
             create_schema(superuser, password)
-        session = connect(security, "teller", password)
-        cleanup.callback(session.cluster.shutdown)
+        session = cluster.connect(("teller", password), default_retry_policy=FallthroughRetryPolicy(),
+                                  reconnection_policy=ConstantReconnectionPolicy(0.5, None))
         banks = [Bank(session, 3, clients=16), Bank(session, 2, clients=4)]
         stop = threading.Event()
         cleanup.callback(stop.set)
@@ -213,9 +162,9 @@ def main() -> None:
 
         await_progress("all nodes up", banks, running)
         for node, fault, remedy in (NODES[1], "kill", "restart"), (NODES[2], "pause", "resume"):
-            cluster(work, fault, node)
+            cluster.command(fault, node)
             await_progress(f"after {fault}", banks[:1], running)  # RF 2 has no quorum
-            cluster(work, remedy, node)
+            cluster.command(remedy, node)
             await_progress(f"after {remedy}", banks, running)
         stop.set()
         for future in running:
