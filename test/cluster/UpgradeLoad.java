@@ -31,12 +31,13 @@ import java.util.function.IntConsumer;
 /// The load of `upgrade.sh` and `secure.sh`: `UpgradeLoad.java ADDRESS...`. One thread each runs writes with reads, LWTs, counter
 /// updates, logged batches and writes to a table with a view, all at QUORUM with the driver's default retry
 /// policy. The first failed request or wrong result ends the process with exit code 1.
+/// With `-Dlevel=5`, the old release's feature level, another thread runs transactions, and a table has a change feed.
 ///
-/// A driver cannot retry an LWT or a counter update whose connection closes under it, so these two avoid a
+/// A driver cannot retry an LWT, a transaction or a counter update whose connection closes under it, so these avoid a
 /// coordinator that is about to stop. All other requests go wherever the driver sends them.
 ///
-/// A coordinator of the old release fails a logged batch whose batchlog replica stops. As UPGRADING.md advises, such a
-/// batch is sent once more. The same failure from a coordinator of this release ends the load.
+/// A coordinator of release 1a5a83f fails a logged batch whose batchlog replica stops. As UPGRADING.md advises, such a
+/// batch is sent once more. The same failure from a coordinator of a later release ends the load.
 ///
 /// Each line of standard input is a step, and is acknowledged with a line of standard output:
 ///
@@ -47,8 +48,10 @@ import java.util.function.IntConsumer;
 /// | `down TEXT` | every workload has made progress |
 /// | `up TEXT` | every node reaches all others, has coordinated DDL, and every workload has made progress |
 /// | `end TEXT` | the load has stopped, and every node returns all that was acknowledged |
+/// | `restore TEXT` | after `end`: `RESTORE TABLE` has returned the same rows |
 public final class UpgradeLoad {
     private static final int ROUNDS_PER_STEP = Integer.getInteger("rounds", 30);
+    private static final int OLD_LEVEL = Integer.getInteger("level", 1);
     private static final int VIEW_ROWS = 20;
     private static final Duration PAUSE = Duration.ofMillis(Integer.getInteger("pause.millis", 10));
     private static final Duration WAIT_MAX = Duration.ofSeconds(90);
@@ -105,6 +108,7 @@ public final class UpgradeLoad {
                     load.awaitProgress(ROUNDS_PER_STEP);
                 }
                 case "end" -> load.verify();
+                case "restore" -> load.verifyRestores();
                 default -> throw new IllegalArgumentException("Unknown step " + line);
             }
             long slowestMillis = Duration.ofNanos(load.slowestNanos.getAndSet(0)).toMillis();
@@ -140,6 +144,11 @@ public final class UpgradeLoad {
                                 + " WHERE k IS NOT NULL AND v IS NOT NULL PRIMARY KEY (v, k)")) {
             session.execute("CREATE " + cql);
         }
+        if (OLD_LEVEL >= 5) {
+            session.execute("CREATE TABLE up.truncated (k int PRIMARY KEY, v int)");
+            session.execute("CREATE TABLE up.pairs (k int PRIMARY KEY, v int) WITH transactional_mode = 'full'");
+            session.execute("ALTER TABLE up.debits WITH cdc = {'enabled': true}");
+        }
         awaitAllUp();
         session.execute("INSERT INTO up.lwt (k, v) VALUES (0, 0) IF NOT EXISTS");
     }
@@ -166,13 +175,22 @@ public final class UpgradeLoad {
         start("counter", n -> session.execute(add.bind().setNode(coordinator(n))));
         start("batch", n -> executeBatch(batch.bind(n, n, -n, n).setIdempotent(true)));
         start("view", n -> session.execute(viewed.bind(n, n % VIEW_ROWS).setIdempotent(true)));
+        if (OLD_LEVEL >= 5) {
+            PreparedStatement pair =
+                    session.prepare(
+                            "BEGIN TRANSACTION INSERT INTO up.pairs (k, v) VALUES (?, ?);"
+                                    + " INSERT INTO up.pairs (k, v) VALUES (?, ?); COMMIT TRANSACTION");
+            start("transaction", n -> session.execute(pair.bind(n, n, -n, n).setNode(coordinator(n))));
+        }
     }
 
     private void executeBatch(BoundStatement batch) {
         try {
             session.execute(batch);
         } catch (WriteTimeoutException e) {
-            if (e.getWriteType() != DefaultWriteType.BATCH_LOG || !oldRelease.contains(e.getCoordinator())) {
+            if (e.getWriteType() != DefaultWriteType.BATCH_LOG
+                    || OLD_LEVEL > 1
+                    || !oldRelease.contains(e.getCoordinator())) {
                 throw e;
             }
             System.err.println("Repeating a batch after a BATCH_LOG timeout of the old release");
@@ -238,7 +256,7 @@ public final class UpgradeLoad {
         }
     }
 
-    /// Each node coordinates DDL, and another one uses the result.
+    /// Each node coordinates DDL and a `TRUNCATE`, and another one uses the result.
     private void changeSchema() {
         for (int i = 0; i < nodes.size(); i++) {
             Node next = nodes.get((i + 1) % nodes.size());
@@ -246,6 +264,11 @@ public final class UpgradeLoad {
             on(nodes.get(i), "CREATE TABLE up.t%d (k int PRIMARY KEY, v int)".formatted(n));
             on(nodes.get(i), "ALTER TABLE up.plain ADD c%d int".formatted(n));
             on(next, "INSERT INTO up.t%d (k, v) VALUES (0, %d)".formatted(n, n));
+            if (OLD_LEVEL >= 5) {
+                on(nodes.get(i), "TRUNCATE up.truncated");
+                on(next, "INSERT INTO up.truncated (k, v) VALUES (%d, %d)".formatted(n, n));
+                expect("truncated", Map.of(n, n), rows(next, "truncated"));
+            }
         }
     }
 
@@ -266,6 +289,13 @@ public final class UpgradeLoad {
             expect("lwt", Map.of(0, rounds.get("LWT")), rows(node, "lwt"));
             expect("counts", Map.of(0, rounds.get("counter")), rows(node, "counts"));
             expect("base", base, rows(node, "base"));
+            if (OLD_LEVEL >= 5) {
+                Map<Integer, Integer> pairs = series(rounds.get("transaction"), 1);
+                pairs.putAll(series(rounds.get("transaction"), -1));
+                expect("pairs", pairs, rows(node, "pairs"));
+                expect("truncated", Map.of(tables, tables), rows(node, "truncated"));
+                await("the feed has every batch", () -> rows(node, "debits").equals(changedRows(node, "debits")));
+            }
             // A view is eventually consistent: updates for a stopped replica arrive as hints.
             await("the view equals its base table", () -> base.equals(rows(node, "by_v")));
             for (int n = 1; n <= tables; n++) {
@@ -273,6 +303,31 @@ public final class UpgradeLoad {
             }
         }
         expect("schema agreement", true, session.checkSchemaAgreement());
+    }
+
+    private Map<Integer, Integer> changedRows(Node node, String table) {
+        Map<Integer, Integer> rows = new TreeMap<>();
+        for (Row row : on(node, "SELECT k, v FROM CHANGES OF up." + table)) {
+            rows.put(row.getInt(0), row.getInt(1));
+        }
+        return rows;
+    }
+
+    /// The archive was begun by the old release, and continued by this one.
+    private void verifyRestores() {
+        Node node = nodes.getFirst();
+        for (String table : List.of("plain", "lwt", "counts", "debits", "pairs", "truncated")) {
+            String copy = table + "_restored";
+            on(node, "RESTORE TABLE up.%s FROM TABLE up.%s".formatted(copy, table));
+            await("the restore of " + table + " ends", () -> !restoreStatus(node, copy).equals("running"));
+            expect("status of " + copy, "completed", restoreStatus(node, copy));
+            expect(copy, rows(node, table), rows(node, copy));
+        }
+    }
+
+    private String restoreStatus(Node node, String table) {
+        String cql = "SELECT status FROM system_views.restores WHERE keyspace_name = 'up' AND table_name = '%s'";
+        return on(node, cql.formatted(table)).one().getString(0);
     }
 
     private static Map<Integer, Integer> series(int count, int sign) {

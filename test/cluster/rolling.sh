@@ -32,7 +32,7 @@ use_nodes() { # count
   "$new/tools/bin/helenus" version # builds what is missing
   export HOME=$work                # the commands remember a directory in the user's
   export HELENUS_BUILDING=1        # no launcher builds from here on
-  export HELENUS_JVM_OPTS='-Xms16m -Xmx256m' HELENUS_LOGS=''
+  export HELENUS_JVM_OPTS='-Xms16m -Xmx256m -XX:TieredStopAtLevel=1' HELENUS_LOGS=''
   nodes=()
   for ((i = 0; i < $1; i++)); do
     nodes+=("${first%.*}.$((${first##*.} + i))")

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Upgrades three nodes of the last release to this checkout, one at a time, under load at QUORUM (UpgradeLoad.java).
+# Upgrades three nodes of an earlier release to this checkout, one at a time, under load at QUORUM (UpgradeLoad.java).
 # The first node is also rolled back once. Exits with 1 if a request fails, a write is lost, the feature level
 # rises too early or not at all, or the old release can still enter the upgraded cluster.
 #
-#   test/cluster/upgrade.sh [--old DIRECTORY] [--first-address IP]
+#   test/cluster/upgrade.sh [--release 1a5a83fc|780edd56] [--old DIRECTORY] [--first-address IP]
 #
-# DIRECTORY is a built checkout of the old release. Without it, the release is built from git history into .cache.
+# The default is the last release. DIRECTORY is a built checkout of it; without one, release.sh builds it.
 set -euo pipefail
-released=1a5a83fc
-old='' first=127.0.0.1
+released=780edd56 old='' first=127.0.0.1
 while [ $# -gt 0 ]; do
   [ $# -ge 2 ] || { echo "Option $1 needs a value" >&2; exit 2; }
   case $1 in
+    --release) released=$2 ;;
     --old) old=$(cd "$2" && pwd -P) ;;
     --first-address) first=$2 ;;
     *) echo "Unknown option $1" >&2; exit 2 ;;
@@ -23,24 +23,16 @@ new=$(cd ../.. && pwd -P)
 # shellcheck source=test/cluster/rolling.sh
 . ./rolling.sh
 
-if [ -z "$old" ]; then
-  old=$new/.cache/release-$released
-  if [ ! -e "$old/tools/target/built" ]; then
-    git -C "$new" cat-file -e "$released^{commit}" 2>/dev/null ||
-      fail "Commit $released is not in this clone: fetch the full history, or give --old"
-    echo "Building release $released in $old; this is done once"
-    rm -rf "$old"
-    mkdir -p "$old"
-    git -C "$new" archive "$released" | tar -x -C "$old"
-    (cd "$old" && mvn -q -Dmaven.test.skip -Dcompiler.checks=-proc:none -Dspotless.check.skip -P '!train' \
-      -pl tools -am package) </dev/null
-    touch "$old/tools/target/built"
-  fi
-fi
+case $released in
+  1a5a83fc) level=1 settings=() ;;
+  780edd56) level=5 settings=(--set "backup_location=file://$work/store" --set archive_upload_interval=1s) ;;
+  *) fail "Unknown release $released" ;;
+esac
+[ -n "$old" ] || old=$(./release.sh "$released")
 use_nodes 4 # the last one never joins
 
 restart_as() { # node number, checkout, its name
-  restart "$1" "runs the $3 release" "$2"
+  restart "$1" "runs the $3 release" "$2" "${settings[@]}"
   step "$3 ${nodes[$1]}" >/dev/null
 }
 
@@ -49,13 +41,13 @@ describe() {
 }
 
 for i in 0 1 2; do
-  launch "$i" "$old"
+  launch "$i" "$old" "${settings[@]}"
 done
 for i in 0 1 2; do
   await_output "$i" 'Helenus is ready'
 done
 
-start_load
+start_load "-Dlevel=$level"
 for i in 0 1 2; do
   step "old ${nodes[$i]}" >/dev/null
 done
@@ -66,19 +58,20 @@ restart_as 0 "$old" old
 restart_as 0 "$new" new
 restart_as 1 "$new" new
 shown=$(describe 0)
-grep -qx 'Feature level: 1' <<<"$shown" || fail "The feature level rose before the last upgrade: $shown"
+grep -qx "Feature level: $level" <<<"$shown" || fail "The feature level rose before the last upgrade: $shown"
 
 restart_as 2 "$new" new
 for i in 0 1 2; do
-  await_output "$i" 'feature level rose from 1' "$work/$i/logs/helenus.log"
+  await_output "$i" "feature level rose from $level" "$work/$i/logs/helenus.log"
 done
 shown=$(describe 2)
 grep -E 'supports feature level|^Feature level' <<<"$shown"
-if grep -q 'unknown (supports' <<<"$shown" || grep -qx 'Feature level: 1' <<<"$shown"; then
+if grep -q 'unknown (supports' <<<"$shown" || grep -qx "Feature level: $level" <<<"$shown"; then
   fail 'describecluster does not show the upgrade'
 fi
 step 'up the feature level has risen'
 step 'end all acknowledged writes were found'
+[ "$level" = 1 ] || step 'restore the archive of both releases has all acknowledged writes'
 
 # The old release can neither join nor open an upgraded directory.
 launch 3 "$old"

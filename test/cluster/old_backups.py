@@ -1,0 +1,115 @@
+#!/usr/bin/python3
+"""Restores a backup and an archive that release 780edd56 wrote into nodes of this checkout.
+
+Three encrypted nodes of that release write plain, counter, transactional and sibling tables at RF 2, with an
+index, a view and a feed. They take a backup, write more, and stop. Two new nodes restore the archive,
+and then the backup, with the commands of the manual. Needs python3-cassandra.
+
+    test/cluster/old_backups.py [ADDRESS_PREFIX]      (default: 127.0.33.)
+"""
+
+import sys
+from pathlib import Path
+from typing import Any
+
+from harness import ROOT, SecureCluster, run, say, wait_until, workspace
+
+from cassandra import ConsistencyLevel
+
+PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.33."
+ROWS = 30
+TABLES = ("items", "hits", "accounts", "carts")
+SCHEMA = [
+    "KEYSPACE shop WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}",
+    "TYPE shop.size (width int, height int)",
+    "TABLE shop.items (id int PRIMARY KEY, v int, size frozen<size>) WITH cdc = {'enabled': true}",
+    "TABLE shop.hits (id int PRIMARY KEY, v counter)",
+    "TABLE shop.accounts (id int PRIMARY KEY, v int) WITH transactional_mode = 'full'",
+    "TABLE shop.carts (id int PRIMARY KEY, v int) WITH conflict_resolution = 'siblings'",
+    "INDEX ON shop.items (v)",
+    "MATERIALIZED VIEW shop.by_v AS SELECT id, v FROM shop.items WHERE v IS NOT NULL AND id IS NOT NULL"
+    " PRIMARY KEY (v, id)",
+    "ROLE reader",
+]
+Rows = list[tuple[int, int]]
+
+
+def connect(cluster: SecureCluster) -> Any:
+    session = cluster.connect()
+    session.default_consistency_level = ConsistencyLevel.QUORUM
+    session.default_fetch_size = 7
+    return session
+
+
+def write(session: Any, value: int) -> None:
+    for key in range(ROWS):
+        session.execute(f"INSERT INTO shop.items (id, v, size) VALUES ({key}, {value}, {{width: {key}}})")
+        session.execute(f"UPDATE shop.hits SET v = v + {value} WHERE id = {key}")
+        session.execute(f"INSERT INTO shop.carts (id, v) VALUES ({key}, {value})")
+        session.execute(f"BEGIN TRANSACTION INSERT INTO shop.accounts (id, v) VALUES ({key}, {value});"
+                        f" INSERT INTO shop.accounts (id, v) VALUES ({-1 - key}, {-value});"
+                        " COMMIT TRANSACTION")
+    session.execute(f"DELETE FROM shop.items WHERE id = {value}")
+
+
+def rows(session: Any, source: str) -> Rows:
+    return sorted((row.id, row.v) for row in session.execute(f"SELECT id, v FROM shop.{source}"))
+
+
+def contents(session: Any) -> dict[str, Rows]:
+    found = {table: rows(session, table) for table in TABLES}
+    assert all(found.values()), found
+    return found
+
+
+def check(session: Any, expected: dict[str, Rows], value: int) -> None:
+    found = contents(session)
+    assert found == expected, (found, expected)
+    assert rows(session, f"items WHERE v = {value}") == expected["items"]
+    session.execute("UPDATE shop.hits SET v = v + 100 WHERE id = 0")
+    assert rows(session, "hits WHERE id = 0") == [(0, expected["hits"][0][1] + 100)]
+
+
+def main() -> None:
+    release = Path(run(ROOT / "test/cluster/release.sh", "780edd56").strip())
+    with workspace() as (work, cleanup):
+        location, key = f"file://{work}/store", work / "key"
+        run(release / "tools/bin/helenus", "encryption", "keygen", key)
+        settings = [f"backup_location={location}", "transparent_data_encryption_options.enabled=true",
+                    f"transparent_data_encryption_options.key_file={key}", "write_request_timeout=30s",
+                    "counter_write_request_timeout=30s", "read_request_timeout=30s",
+                    "cas_contention_timeout=30s"]
+        old = SecureCluster(cleanup, work / "old", [f"{PREFIX}{n}" for n in (1, 2, 3)], *settings,
+                            checkout=release)
+        session = connect(old)
+        for definition in SCHEMA:
+            session.execute("CREATE " + definition)
+        write(session, 1)
+        at_backup = contents(session)
+        old.helenus("backup", "create", "--host", old.nodes[0], "--name", "old")
+        write(session, 2)
+        at_end = contents(session)
+        session.execute("SELECT * FROM system_views.restorable_windows")  # makes the nodes upload their logs
+        session.cluster.shutdown()
+        old.command("stop")
+        say("release 780edd56 has written a backup and an archive")
+
+        # The archive first, while the location has no other cluster's.
+        new = SecureCluster(cleanup, work / "new", [f"{PREFIX}{n}" for n in (11, 12)], *settings)
+        session = connect(new)
+        restore = ["backup", "restore", "--host", new.nodes[0], "--ssl", "--from", location]
+        session.execute("CREATE " + SCHEMA[0])  # that release archived no keyspace definitions
+        new.helenus(*restore, "--at", "latest")
+        check(session, at_end, 2)
+        say("the archive is restored")
+
+        session.execute("DROP KEYSPACE shop")
+        new.helenus(*restore, "--name", "old", "--key-file", key)
+        check(session, at_backup, 1)
+        wait_until("the view is built", lambda: rows(session, "by_v") == at_backup["items"])
+        assert "reader" in [row.role for row in session.execute("LIST ROLES")]
+        say("the backup is restored")
+
+
+if __name__ == "__main__":
+    main()
