@@ -3,16 +3,21 @@
 # repository, and runs it. Shows on the way that embedding needs no JVM flags and that tests tidy up. Then does the
 # same with test/example-java17, which needs a JDK 17 or 21.
 #
-#   test/example.sh [--packages DIR] [GIT-URL]     by default what is committed here
+#   test/example.sh [--compiled] [--packages DIR] [GIT-URL]     by default what is committed here
 #
-# With --packages it also makes the packages, into DIR.
+# With --compiled the clone takes this checkout's classes instead of compiling again. With --packages it also makes
+# the packages, into DIR.
 #
 # The local Maven repository only lends what others have published: Helenus is installed into a temporary one.
 set -eu
 set -o pipefail
 cd "${BASH_SOURCE[0]%/*}/.."
 
-packages=
+compiled='' packages=''
+if [ "${1:-}" = --compiled ]; then
+  compiled=yes
+  shift
+fi
 if [ "${1:-}" = --packages ]; then
   packages=$2
   shift 2
@@ -46,7 +51,12 @@ for entry in "$lent"/* "$lent"/io/*; do
 done
 
 run "git clone" git clone -q --depth 1 "$url" "$work/helenus"
-run "mvn install" mvn -f "$work/helenus" -Dmaven.repo.local="$repository" -Dmaven.test.skip=true \
+skip=()
+if [ -n "$compiled" ] && [ -d test/junit/target/classes ]; then
+  cp -R --parents ./*/target/classes test/junit/target/classes "$work/helenus"
+  skip=(-Dmaven.main.skip=true)
+fi
+run "mvn install" mvn -f "$work/helenus" -Dmaven.repo.local="$repository" -Dmaven.test.skip=true "${skip[@]}" \
   ${packages:+-Pdist} install
 if [ -n "$packages" ]; then
   cp -p "$work"/helenus/tools/target/dist/* "$packages"

@@ -1,0 +1,220 @@
+# shellcheck shell=bash
+# The steps of .ci/run and their order. A step runs in the root of the checkout, and has the empty directory $work.
+
+all_stages() {
+  stage quickstart prerequisites
+  ! has_failed || exit 1
+  stage tests
+  # The example reads the compiled classes, which the slow tests replace.
+  stage example 'lint releases'
+  stage slow-tests packages
+  # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
+  local clusters='operations backup upgrade-1a5a83f upgrade-780edd56 resize secure-switch migration secure-clients
+    encryption old-backups cold changes transactions monitoring console load spring host-limits'
+  stage "nine-nodes drivers tour manual $clusters" "$clusters"
+  stage start
+}
+
+prepare_environment() { # step
+  case $1 in
+    quickstart | tests) return ;; # the README's two commands run in the caller's environment, as a user's would
+  esac
+  local candidate
+  for candidate in "${HELENUS_JAVA_HOME:-}" "${JAVA_HOME:-}" /usr/lib/jvm/* /opt/*jdk*; do
+    if grep -qs '^JAVA_VERSION="25[".-]' "$candidate/release"; then
+      export JAVA_HOME=$candidate
+      return
+    fi
+  done
+  echo "There is no JDK 25" >&2
+  exit 1
+}
+
+# For nodes that live for a minute, the optimizing compiler costs more CPU than it saves. The steps without this run
+# the JVM as users do.
+short_lived() { # command
+  HELENUS_JVM_OPTS="-XX:TieredStopAtLevel=1 ${HELENUS_JVM_OPTS:-}" "$@"
+}
+
+as_root() {
+  if [ "$(id -u)" = 0 ]; then "$@"; else sudo "$@"; fi
+}
+
+# The fenced blocks of a language between "<!-- ci:NAME -->" and "<!-- ci:end -->" in the manual.
+blocks() { # name, language
+  awk -v marker="<!-- ci:$1 -->" -v fence="\`\`\`$2" '
+    $0 == marker { inside = 1 }
+    $0 == "<!-- ci:end -->" { inside = 0 }
+    /^```/ { if (block) { block = 0; next } if (inside && $0 == fence) { block = 1; next } }
+    block { print }' README.md ./*/*.md
+}
+
+# Runs a script of the manual; each line that the manual shows as output must be in its output.
+run_manual() { # name
+  local name=$1 line
+  blocks "$name" sh >"${work:?}/$name.sh"
+  [ -s "$work/$name.sh" ] || { echo "The manual has no commands for $name"; exit 1; }
+  bash -eu "$work/$name.sh" >"$work/$name.out" 2>&1 || {
+    cat "$work/$name.out"
+    echo "The manual's commands for $name failed"
+    exit 1
+  }
+  cat "$work/$name.out"
+  blocks "$name" text | while IFS= read -r line; do
+    [ -z "${line// /}" ] || grep -qF -- "$line" "$work/$name.out" || {
+      echo "The manual shows this output for $name, which is missing: $line"
+      exit 1
+    }
+  done
+}
+
+step prerequisites 1200 'installs the programs that other steps need'
+step_prerequisites() {
+  local missing=() name
+  for name in shellcheck flake8 mypy golang-go golang-github-gocql-gocql-dev python3-cassandra python3-lz4 \
+    curl debootstrap iproute2 openssl util-linux chromium prometheus openjdk-17-jdk-headless; do
+    dpkg-query -W -f '${db:Status-Status}\n' "$name" 2>/dev/null | grep -qx installed || missing+=("$name")
+  done
+  if [ ${#missing[@]} -gt 0 ]; then
+    as_root apt-get update -qq
+    as_root env DEBIAN_FRONTEND=noninteractive \
+      apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+  fi
+  if [ ! -d test/drivers/node/node_modules ]; then
+    (cd test/drivers/node && npm ci --silent --no-audit --no-fund)
+  fi
+  test/s3/server.py --install
+}
+
+step quickstart 900 "the README's first command"
+step_quickstart() {
+  run_manual quickstart <<<'SELECT cluster_name FROM system.local;'
+  grep -q Helenus "$work/quickstart.out"
+}
+
+step tests 1500 "the README's second command, mvn verify"
+step_tests() {
+  blocks test sh >"$work/test.sh"
+  bash -eu "$work/test.sh"
+}
+
+step slow-tests 3000 'Error Prone, NullAway, formatting, and the tests that mvn verify omits or samples'
+step_slow_tests() {
+  # Error Prone runs long enough to repay the optimizing compiler, which .mvn/jvm.config turns off.
+  MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" \
+    mvn verify -Pci -Dhelenus.slow-only=true "-Dhelenus.share=${HELENUS_CI_SHARE:?}"
+}
+
+step lint 900 'the linters of scripts, and the benchmark charts'
+step_lint() {
+  test/lint.sh
+  test/bench/draw.py --check
+}
+
+step releases 1200 'builds the earlier releases, unless they are cached'
+step_releases() {
+  test/cluster/release.sh 1a5a83fc
+  test/cluster/release.sh 780edd56
+}
+
+step example 1200 'mvn install and the packages; two separate Maven projects that use the artifacts'
+step_example() {
+  rm -rf .cache/packages
+  mkdir -p .cache/packages
+  test/example.sh --compiled --packages "$PWD/.cache/packages"
+}
+
+step packages 1200 'the packages of the example step, installed in an empty Debian'
+step_packages() {
+  [ -d .cache/packages ] || step_example
+  test/packages.sh --made "$PWD/.cache/packages"
+  rm -r .cache/packages
+}
+
+step nine-nodes 900 'three data centres through three drivers, at every consistency level'
+step_nine_nodes() { PATH=$PATH:/usr/bin short_lived test/cluster/nine-nodes.sh; }
+
+step drivers 900 'the Go, Node.js and Python drivers'
+step_drivers() {
+  local server port script
+  tools/bin/helenus server --native-port 0 >"$work/server.out" 2>"$work/server.err" &
+  server=$!
+  until grep -q '^Helenus is ready' "$work/server.out"; do
+    kill -0 "$server" || { cat "$work/server.err"; exit 1; }
+    sleep 0.1
+  done
+  port=$(sed -n 's/^Helenus is ready: CQL on [^,]*:\([0-9]*\),.*/\1/p' "$work/server.out")
+  for script in test/drivers/*/run.sh; do
+    "$script" 127.0.0.1 "$port"
+  done
+  kill "$server"
+  wait "$server"
+}
+
+step tour 300 "the README's tour"
+step_tour() { PATH=/usr/bin:$PATH run_manual tour; }
+
+step manual 900 "the manual's commands for bulk import, backups, snapshots and encryption"
+step_manual() {
+  local name
+  for name in bulk backup snapshots encryption; do
+    run_manual "$name"
+  done
+}
+
+step operations 1200 'every topology operation under load'
+step_operations() { test/cluster/operations.py --first-address 127.0.30.1; }
+
+step resize 900 'three nodes grow to six and shrink to four under load'
+step_resize() { short_lived test/cluster/resize.sh --rows 50000 --first-address 127.0.31.1; }
+
+step backup 1200 'backups to S3, restored into two nodes and into five'
+step_backup() { test/cluster/backup.py s3; }
+
+step old-backups 900 'restores a backup and an archive that release 780edd56 wrote'
+step_old_backups() { test/cluster/old_backups.py 127.0.33.; }
+
+step upgrade-1a5a83f 900 'a rolling upgrade from release 1a5a83f under load'
+step_upgrade_1a5a83f() { test/cluster/upgrade.sh --release 1a5a83fc --first-address 127.0.21.1; }
+
+step upgrade-780edd56 900 'a rolling upgrade from release 780edd56 under load'
+step_upgrade_780edd56() { test/cluster/upgrade.sh --release 780edd56 --first-address 127.0.22.1; }
+
+step secure-switch 900 "the manual's switch of a running cluster to TLS and passwords"
+step_secure_switch() { test/cluster/secure.sh --first-address 127.0.23.1; }
+
+step secure-clients 900 'drivers and tools against a secure cluster'
+step_secure_clients() { short_lived test/cluster/secure-clients.sh --first-address 127.0.24.1; }
+
+step migration 900 'helenus migrate between two clusters, and back'
+step_migration() { test/cluster/migrate.sh --first-address 127.0.28.1; }
+
+step encryption 600 'encryption at rest on a cluster'
+step_encryption() { test/cluster/encryption.py 127.0.25.; }
+
+step cold 600 'cold storage in S3'
+step_cold() { test/cluster/cold.py --network 127.0.32; }
+
+step changes 600 'a change feed through four drivers'
+step_changes() { short_lived test/cluster/changes.py; }
+
+step transactions 600 'transfers while nodes are killed and paused'
+step_transactions() { test/cluster/transactions.py; }
+
+step monitoring 600 'Prometheus, the alert rules and the dashboard'
+step_monitoring() { test/cluster/monitoring.py 127.0.27.; }
+
+step console 600 'the web console in Chromium'
+step_console() { short_lived test/console/run.sh --first-address 127.0.26.1; }
+
+step load 300 'QUORUM load while one node is killed and another is paused'
+step_load() { test/cluster/load.sh --first-address 127.0.20.1; }
+
+step spring 600 'an application with Spring Data'
+step_spring() { short_lived test/spring.sh; }
+
+step host-limits 300 'a noexec temporary directory, and a shortage of file descriptors'
+step_host_limits() { test/host-limits.sh; }
+
+step start 300 'prints start time and idle memory'
+step_start() { .ci/measure-start 2; }
