@@ -41,7 +41,8 @@ record BatchRequest(
 
     boolean isTransactional() {
         for (Part part : parts) {
-            if (part.write().table().isTransactional()) {
+            if (part.write().table().isTransactional()
+                    && !part.write().plan().isIdempotentWrite()) {
                 return true;
             }
         }

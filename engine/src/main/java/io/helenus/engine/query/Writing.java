@@ -20,6 +20,7 @@ import io.helenus.engine.replica.PartitionLocks.Turn;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.siblings.Dot;
 import io.helenus.engine.tracing.Trace;
 import io.helenus.engine.view.update.ViewWriteLimit;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -143,15 +144,18 @@ final class Writing {
         long begun = wallMicros.getAsLong();
         long now = worker.startEvaluation(request, values, begun);
         long epoch = bound.schema().epoch();
-        SiblingMutation.encode(
-                write.plan(), worker.workspace, epoch, now, worker.times, worker.mutation);
+        Dot dot =
+                SiblingMutation.encode(
+                        write.plan(), worker.workspace, epoch, now, worker.times, worker.mutation);
         admission.admitWrite(table, worker.workspace.partitionKey, begun);
         meter.sample(table, worker.workspace.partitionKey, worker.mutationBytes.length());
         OneWaiting end = new OneWaiting(later, request, WriteType.SIMPLE, bound, table, begun);
         boolean isDone =
                 write.plan().deletesRows()
                         ? coordinator.write(table, worker.mutationBytes, end)
-                        : coordinator.siblings().write(table, worker.mutationBytes, end::warn, end);
+                        : coordinator
+                                .siblings()
+                                .write(table, worker.mutationBytes, dot, end::warn, end);
         if (!isDone) {
             return Outcome.LATER;
         }

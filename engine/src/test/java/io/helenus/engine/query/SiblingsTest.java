@@ -323,6 +323,8 @@ class SiblingsTest {
                     """
                     INSERT INTO t (p, c) VALUES (1, 1) IF NOT EXISTS|conditional statements
                     INSERT INTO t (p, c) VALUES (1, 1) USING TIMESTAMP 1|USING TIMESTAMP
+                    INSERT INTO t (p, c) VALUES (1, 1) USING TIMESTAMP 1 AND CONTEXT 0x00|write id of 8 bytes, but it has 1
+                    INSERT INTO t (p, c) VALUES (1, 1) USING TIMESTAMP 0 AND CONTEXT 0x0000000000000001|is 0, but must be positive
                     UPDATE t SET v = 1 WHERE p = 1 AND c IN (1, 2)|exactly one row
                     UPDATE t SET v = 1 WHERE p IN (1, 2) AND c = 1|exactly one row
                     UPDATE t SET s = s + {1} WHERE p = 1 AND c = 1|s can only be set as a whole

@@ -4,23 +4,31 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.cql.CqlWords;
+import io.helenus.cql.ast.Identifier;
+import io.helenus.cql.ast.SchemaStatement.AddColumns;
+import io.helenus.cql.ast.SchemaStatement.AlterTable;
 import io.helenus.cql.ast.SchemaStatement.CreateIndex;
 import io.helenus.cql.ast.SchemaStatement.CreateKeyspace;
 import io.helenus.cql.ast.SchemaStatement.CreateView;
+import io.helenus.cql.ast.SchemaStatement.DropColumns;
+import io.helenus.cql.ast.SchemaStatement.TableChange;
 import io.helenus.tools.client.DriverFailures;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Creates missing keyspaces and tables over CQL, from the `schema.cql` files of a source. A table that exists is left as
-/// it is, so a load can be repeated.
+/// Creates missing keyspaces and tables over CQL, from the `schema.cql` files of a source. Each step is skipped if its
+/// result exists, so the next run completes an interrupted one.
 public final class SchemaCreator {
     private static final int DEFAULT_REPLICAS = 3;
 
@@ -46,23 +54,27 @@ public final class SchemaCreator {
         SchemaFile schema = table.schemas.getFirst();
         TableName target = table.target();
         try {
-            if (exists(
-                    "SELECT table_name FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
-                    target.keyspace(),
-                    target.table())) {
-                return;
-            }
-            createKeyspace(schema, target.keyspace());
             SchemaRewriter rewriter =
                     new SchemaRewriter(
                             Objects.requireNonNull(schema.table()).name().name().text(),
                             target,
                             log);
-            createTable(schema, rewriter, target);
+            Set<String> columns = names("column_name", "columns", target);
+            if (columns.isEmpty()) {
+                createKeyspace(schema, target.keyspace());
+                createTable(schema, rewriter, target);
+            } else {
+                completeColumns(schema, rewriter, target, columns);
+            }
+            Set<String> indexes = names("index_name", "indexes", target);
             List<SchemaFile.Statement> statements = new ArrayList<>(schema.statements());
             table.views.forEach(view -> statements.addAll(view.statements()));
             statements.stream()
                     .filter(SchemaCreator::isOptional)
+                    .filter(statement ->
+                            !(statement.parsed() instanceof CreateIndex index
+                                    && index.name() != null
+                                    && indexes.contains(index.name().text())))
                     .distinct()
                     .forEach(statement -> createOptional(statement, rewriter, target));
         } catch (DriverException e) {
@@ -71,6 +83,16 @@ public final class SchemaCreator {
                     "cannot create %s: %s".formatted(target, DriverFailures.describe(e)),
                     e);
         }
+    }
+
+    /// The names that a table of `system_schema` lists for the target.
+    private Set<String> names(String column, String schemaTable, TableName target) {
+        String query =
+                "SELECT %s FROM system_schema.%s WHERE keyspace_name = ? AND table_name = ?"
+                        .formatted(column, schemaTable);
+        return session.execute(query, target.keyspace(), target.table()).all().stream()
+                .map(row -> Objects.requireNonNull(row.getString(0)))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private boolean exists(String query, Object... values) {
@@ -117,32 +139,54 @@ public final class SchemaCreator {
     }
 
     private void createTable(SchemaFile schema, SchemaRewriter rewriter, TableName target) {
-        boolean isCreated = false;
-        try {
-            for (SchemaFile.Statement statement : schema.statements()) {
-                String cql = isOptional(statement) ? null : rewriter.rewrite(statement);
-                if (cql != null) {
-                    session.execute(cql);
-                    isCreated |= Objects.equals(statement.parsed(), schema.table());
-                }
+        for (SchemaFile.Statement statement : schema.statements()) {
+            String cql = isOptional(statement) ? null : rewriter.rewrite(statement);
+            if (cql != null) {
+                session.execute(cql);
             }
-        } catch (DriverException e) {
-            if (isCreated) { // a second run would take the unfinished table for complete
-                dropAfter(e, target);
-            }
-            throw e;
         }
         log.accept("Created table " + target);
     }
 
-    private void dropAfter(DriverException failure, TableName target) {
-        try {
-            session.execute("DROP TABLE " + target);
-        } catch (DriverException e) {
-            failure.addSuppressed(e);
-            log.accept(
-                    "%s was not created completely: drop it before the next run".formatted(target));
+    /// A schema file creates its table with the dropped columns, drops them, and adds some of them again. This takes the
+    /// steps that are left. Rows are loaded only after them, so a table with rows is the operator's own, and is not changed.
+    private void completeColumns(
+            SchemaFile schema, SchemaRewriter rewriter, TableName target, Set<String> columns) {
+        Set<String> dropped = names("column_name", "dropped_columns", target);
+        List<String> pending = new ArrayList<>();
+        for (SchemaFile.Statement statement : schema.statements()) {
+            String cql =
+                    statement.parsed() instanceof AlterTable ? rewriter.rewrite(statement) : null;
+            if (cql != null
+                    && statement.parsed() instanceof AlterTable alter
+                    && advance(alter.change(), columns, dropped)) {
+                pending.add(cql);
+            }
         }
+        if (!pending.isEmpty() && !exists("SELECT * FROM %s LIMIT 1".formatted(target))) {
+            pending.forEach(session::execute);
+            log.accept("Completed table " + target);
+        }
+    }
+
+    /// Applies a change to the sets of live and dropped columns.
+    ///
+    /// @return whether the table has yet to get the change
+    private static boolean advance(TableChange change, Set<String> columns, Set<String> dropped) {
+        return switch (change) {
+            case DropColumns drop -> {
+                List<String> names = drop.columns().stream().map(Identifier::text).toList();
+                yield columns.containsAll(names)
+                        && dropped.addAll(names)
+                        && columns.removeAll(names);
+            }
+            case AddColumns add -> {
+                List<String> names =
+                        add.columns().stream().map(column -> column.name().text()).toList();
+                yield dropped.containsAll(names) && columns.addAll(names);
+            }
+            default -> false;
+        };
     }
 
     /// The data can be loaded without these.
@@ -164,7 +208,9 @@ public final class SchemaCreator {
                 session.execute(cql);
                 return;
             }
-        } catch (DriverException e) {
+        } catch (
+                QueryValidationException
+                        e) { // after a timeout the run fails, and the next one tries again
             problem = DriverFailures.describe(e);
         }
         log.accept(

@@ -44,6 +44,19 @@ public final class DriverFailures {
         };
     }
 
+    /// Whether a failed write may have been applied, or may still be.
+    public static boolean mayBeApplied(Throwable failure) {
+        if (failure instanceof AllNodesFailedException all) {
+            return all.getAllErrors().values().stream()
+                    .flatMap(List::stream)
+                    .anyMatch(DriverFailures::mayBeApplied);
+        }
+        return !(failure instanceof NodeUnavailableException
+                || failure instanceof UnavailableException
+                || failure instanceof OverloadedException
+                || failure instanceof BootstrappingException);
+    }
+
     /// The root cause, in one line.
     public static String describe(DriverException e) {
         Throwable cause = e;

@@ -8,9 +8,11 @@ import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.TypeParser;
 import io.helenus.engine.types.UserType;
 import io.helenus.tools.copy.CopyColumn.Kind;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The table as the server's schema has it. Immutable.
@@ -115,6 +117,19 @@ record CopyTable(String keyspace, String name, List<CopyColumn> columns) {
 
     boolean hasCounters() {
         return columns.stream().anyMatch(column -> column.type() == NativeType.COUNTER);
+    }
+
+    /// Whether it is a Helenus table with `conflict_resolution = 'siblings'`.
+    boolean keepsSiblings(CqlSession session) {
+        Row row =
+                session.execute(
+                                "SELECT extensions FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
+                                keyspace,
+                                name)
+                        .one();
+        Map<String, ByteBuffer> extensions =
+                row == null ? null : row.getMap(0, String.class, ByteBuffer.class);
+        return extensions != null && extensions.containsKey("conflict_resolution");
     }
 
     /// A name as CQL, also if it is a word of the language.

@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyRequest;
+import io.helenus.tools.client.DriverFailures;
 import io.helenus.tools.records.RawRow;
 import io.helenus.tools.values.BadRowException;
 import java.io.IOException;
@@ -53,6 +54,7 @@ final class ImportTask {
     private final CopyTable table;
     private final List<CopyColumn> columns;
     private final ImportStatements statements;
+    private final boolean keepsSiblings;
     private final FailedRows failedRows;
     private final RateMeter meter;
     private final InFlight<Batch> inFlight;
@@ -72,6 +74,7 @@ final class ImportTask {
         this.table = table;
         this.columns = columns;
         statements = new ImportStatements(request, options, table, columns);
+        keepsSiblings = table.keepsSiblings(session);
         failedRows = new FailedRows(console, options, table);
         meter = new RateMeter(console, options, false);
         inFlight = new InFlight<>(options.inFlightMax);
@@ -228,7 +231,9 @@ final class ImportTask {
         for (List<BoundRow> partition : partitions.values()) {
             for (BoundRow row : partition) {
                 boolean isFull =
-                        batch.size() == options.batchRowsMax || bytes + row.size > BATCH_BYTES_MAX;
+                        keepsSiblings
+                                || batch.size() == options.batchRowsMax
+                                || bytes + row.size > BATCH_BYTES_MAX;
                 if (isFull && !batch.isEmpty()) {
                     send(new Batch(batch, bytes, 1));
                     batch = new ArrayList<>();
@@ -292,12 +297,18 @@ final class ImportTask {
             return batch.rows.stream().map(row -> new Batch(List.of(row), row.size, 1)).toList();
         }
         String reason = console.explain(error).replaceFirst(": ", " - ");
-        // Sent again, they might be counted twice.
-        boolean isCounted = !isRefused && statements.hasCounters() && Unanswered.mayBeDone(error);
-        if (isCounted) {
-            reason += ", and may have been added to their counters";
+        // A retry could count them twice, or add a second sibling.
+        boolean isUnknown =
+                !isRefused
+                        && (statements.hasCounters() || keepsSiblings)
+                        && DriverFailures.mayBeApplied(error);
+        if (isUnknown) {
+            reason +=
+                    keepsSiblings
+                            ? ", and may have been added as siblings"
+                            : ", and may have been added to their counters";
         }
-        if (isRefused || isCounted || batch.attempt >= options.attemptsMax) {
+        if (isRefused || isUnknown || batch.attempt >= options.attemptsMax) {
             try {
                 failedRows.addRefused(batch.records(), reason, batch.attempt);
             } catch (IOException e) {

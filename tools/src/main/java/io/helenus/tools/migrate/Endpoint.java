@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.helenus.shell.ClientSecurity;
@@ -32,6 +33,20 @@ record Endpoint(
 
     DefaultConsistencyLevel consistency() {
         return pages.consistency();
+    }
+
+    /// The same session at another consistency level.
+    Endpoint at(DefaultConsistencyLevel level) {
+        return new Endpoint(
+                name, session, security, new PageReader(level, retries()), maxPageRows, throttle);
+    }
+
+    /// Executes a write, without a retry.
+    void write(Statement<?> statement, boolean isIdempotent) throws InterruptedException {
+        var _ =
+                Retries.executeOnce(
+                        session,
+                        statement.setConsistencyLevel(consistency()).setIdempotent(isIdempotent));
     }
 
     Retries retries() {

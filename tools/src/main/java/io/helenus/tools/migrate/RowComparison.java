@@ -10,6 +10,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.tools.migrate.RowImage.Cell;
 import io.helenus.tools.migrate.TableDefinition.Column;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.StringJoiner;
@@ -34,6 +35,9 @@ record RowComparison(TableDefinition table, int ttlTolerance, boolean ignoresWri
                                     && row.cells().stream().allMatch(this::expiresSoon));
             return matches ? null : source == null ? "only on the target" : "missing on the target";
         }
+        if (!source.siblings().isEmpty()) {
+            return siblingsDifference(source, target);
+        }
         StringJoiner differences = new StringJoiner("; ");
         for (Column column : table.columns(source.isStatic())) {
             String difference = difference(column, source, target);
@@ -42,6 +46,63 @@ record RowComparison(TableDefinition table, int ttlTolerance, boolean ignoresWri
             }
         }
         return differences.length() == 0 ? null : differences.toString();
+    }
+
+    private @Nullable String siblingsDifference(RowImage source, RowImage target) {
+        StringJoiner differences = new StringJoiner("; ");
+        for (RowImage sibling : unmatched(source.siblings(), target.siblings())) {
+            if (difference(sibling, null) != null) {
+                differences.add(
+                        "sibling %s is missing on the target".formatted(describeSibling(sibling)));
+            }
+        }
+        for (RowImage sibling : unmatched(target.siblings(), source.siblings())) {
+            if (difference(null, sibling) != null) {
+                differences.add(
+                        "sibling %s is only on the target".formatted(describeSibling(sibling)));
+            }
+        }
+        return differences.length() == 0 ? null : differences.toString();
+    }
+
+    /// The siblings that have no equal among the others. Each of the others matches at most one.
+    List<RowImage> unmatched(List<RowImage> siblings, List<RowImage> others) {
+        List<RowImage> free = new ArrayList<>(others);
+        List<RowImage> unmatched = new ArrayList<>();
+        for (RowImage sibling : siblings) {
+            int match = 0;
+            while (match < free.size() && !isSameVersion(sibling, free.get(match))) {
+                match++;
+            }
+            if (match < free.size()) {
+                free.remove(match);
+            } else {
+                unmatched.add(sibling);
+            }
+        }
+        return unmatched;
+    }
+
+    /// A version expires as a whole, so no single cell is excused for expiring soon.
+    private boolean isSameVersion(RowImage one, RowImage other) {
+        return one.cells().size() == other.cells().size()
+                && IntStream.range(0, one.cells().size())
+                        .allMatch(i -> {
+                            Cell a = one.cells().get(i);
+                            Cell b = other.cells().get(i);
+                            return a.column().equals(b.column())
+                                    && isSameValue(a, b)
+                                    && timesDifference(a, b, one, other) == null;
+                        });
+    }
+
+    private String describeSibling(RowImage sibling) {
+        String values =
+                Cql.join(
+                        sibling.cells(), ", ", cell -> cell.column().name() + " = " + format(cell));
+        return sibling.cells().isEmpty() || ignoresWriteTimes
+                ? "(" + values + ")"
+                : "(%s) of WRITETIME %d".formatted(values, sibling.cells().getFirst().writeTime());
     }
 
     /// @return null if the column matches

@@ -12,12 +12,30 @@ import org.jspecify.annotations.Nullable;
 /// @param key the values of [TableDefinition#key]
 /// @param cells in column order, and within a column in element order
 /// @param readNanos when the response arrived; the TTLs count from then
+/// @param siblings on a table with siblings, an image of each version, and `cells` has the cells of all; otherwise empty
 record RowImage(
         boolean isStatic,
         BigInteger token,
         List<ByteBuffer> key,
         List<Cell> cells,
-        long readNanos) {
+        long readNanos,
+        List<RowImage> siblings) {
+    RowImage(
+            boolean isStatic,
+            BigInteger token,
+            List<ByteBuffer> key,
+            List<Cell> cells,
+            long readNanos) {
+        this(isStatic, token, key, cells, readNanos, List.of());
+    }
+
+    /// The row that has these versions.
+    static RowImage ofSiblings(List<RowImage> siblings) {
+        RowImage first = siblings.getFirst();
+        List<Cell> cells = siblings.stream().flatMap(each -> each.cells.stream()).toList();
+        return new RowImage(
+                false, first.token, first.key, cells, first.readNanos, List.copyOf(siblings));
+    }
 
     /// A simple column, an element of a non-frozen collection, or a field of a non-frozen user-defined type.
     ///

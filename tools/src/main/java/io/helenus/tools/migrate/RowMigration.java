@@ -6,7 +6,6 @@ import io.helenus.cql.CqlWords;
 import io.helenus.tools.client.DriverFailures;
 import io.helenus.tools.client.Retries;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Copies or verifies the rows of the selected tables, one table after the other.
 record RowMigration(
@@ -64,7 +63,7 @@ record RowMigration(
             if (verifies) {
                 verify(table, ids, title);
             } else {
-                copy(table, ids, title);
+                copy(table, other, ids, title);
             }
             return true;
         } catch (MigrationException e) {
@@ -101,27 +100,71 @@ record RowMigration(
         }
     }
 
-    private void copy(TableDefinition table, String ids, String title) throws InterruptedException {
+    private void copy(TableDefinition table, TableDefinition other, String ids, String title)
+            throws InterruptedException {
         TableReader reader = new TableReader(source, table);
         warnOfUntimedColumns(
                 table,
                 reader,
                 source,
                 "their cells get the time of --assumed-writetime and the row's TTL");
-        boolean readsBeforeWrites =
-                Stream.concat(table.statics().stream(), table.regulars().stream())
-                        .anyMatch(column -> !column.isIdempotent());
-        if (readsBeforeWrites && !STRONG_LEVELS.contains(target.consistency())) {
-            report.warning(
-                    "%s: at %s a retry can add counters or list elements twice; check with --verify"
-                            .formatted(table.name(), target.consistency()));
+        Endpoint writes = target.at(writeLevel(other, !table.isIdempotent()));
+        boolean hasWriteIds =
+                (!table.isIdempotent() || other.isTransactional())
+                        && WriteIds.areSupported(target, other);
+        if (!hasWriteIds && (other.keepsSiblings() || other.isTransactional())) {
+            throw new MigrationException(
+                    "the target's release cannot receive a copy of a table with %s; upgrade it"
+                            .formatted(other.keepsSiblings() ? "siblings" : "transactions"));
         }
-        TableCopier copier =
-                new TableCopier(
-                        reader, target, table, options.ttlTolerance, options.assumedWriteTime);
+        CopyContext context =
+                new CopyContext(
+                        table,
+                        reader,
+                        writes,
+                        new TableReader(writes, table),
+                        hasWriteIds,
+                        options);
+        Parallel.Task<TablePass.Range> copier;
+        if (table.keepsSiblings()) {
+            copier = rowByRow(reader, new SiblingCopier(context));
+        } else if (table.hasCounters()) {
+            copier = rowByRow(reader, new CounterCopier(context, other));
+        } else {
+            copier = new TableCopier(context)::copy;
+        }
         TablePass pass = new TablePass(reader.partitioner(), checkpoint, "copy/" + ids);
-        pass.run(title, parallel, report, copier::copy);
+        pass.run(title, parallel, report, copier);
         report.result("%s: copied %s".formatted(table.name(), pass.summary()));
+    }
+
+    /// A read that misses a write would have it repeated, and transactions read a quorum of all data centres.
+    private DefaultConsistencyLevel writeLevel(TableDefinition other, boolean readsTarget) {
+        DefaultConsistencyLevel level = target.consistency();
+        if (other.isTransactional() && level != DefaultConsistencyLevel.ALL) {
+            return DefaultConsistencyLevel.QUORUM;
+        }
+        return readsTarget && !STRONG_LEVELS.contains(level)
+                ? DefaultConsistencyLevel.LOCAL_QUORUM
+                : level;
+    }
+
+    /// A row that still differs after its copy is an error, but does not stop the table.
+    private Parallel.Task<TablePass.Range> rowByRow(TableReader reader, RowCopier copier) {
+        return range ->
+                reader.forEachPage(
+                        range,
+                        page ->
+                                Parallel.forEach(
+                                        page,
+                                        TableCopier.REQUESTS_PER_RANGE,
+                                        row -> {
+                                            String difference = copier.copy(row);
+                                            if (difference != null) {
+                                                range.holdCheckpoint();
+                                                report.error(difference);
+                                            }
+                                        }));
     }
 
     private void verify(TableDefinition table, String ids, String title)

@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 /// one statement. There is one prepared UPDATE for all combinations of columns: the others stay unset, which writes no
 /// tombstone. Any thread.
 final class RowStatements {
-    private static final int USING_MARKERS = 2;
 
     private final TableDefinition table;
     private final long assumedWriteTime;
-    private final boolean isCounterTable;
+    private final boolean hasWriteIds;
+    private final int usingMarkers;
 
     /// The position of each column's first bind marker among the assignments of the UPDATE.
     private final Map<String, Integer> updateSlots = new HashMap<>();
@@ -44,15 +44,14 @@ final class RowStatements {
 
     private record Group(Times times, List<Cell> cells) {}
 
-    /// @param assumedWriteTime for cells and rows whose write time the source does not report
-    RowStatements(Endpoint target, TableDefinition table, boolean isStatic, long assumedWriteTime)
-            throws InterruptedException {
-        this.table = table;
-        this.assumedWriteTime = assumedWriteTime;
+    RowStatements(CopyContext context, boolean isStatic) throws InterruptedException {
+        Endpoint target = context.target();
+        table = context.table();
+        assumedWriteTime = context.options().assumedWriteTime;
+        hasWriteIds = context.hasWriteIds();
+        usingMarkers = hasWriteIds ? 3 : 2;
+        String writeId = hasWriteIds ? WriteIds.CLAUSE : "";
         List<Column> columns = table.columns(isStatic);
-        isCounterTable =
-                Stream.concat(table.statics().stream(), table.regulars().stream())
-                        .anyMatch(column -> column.type().isCounter());
         String where = " WHERE " + table.keyRestrictions(isStatic);
         List<String> assignments = new ArrayList<>();
         List<String> inserted =
@@ -68,15 +67,16 @@ final class RowStatements {
                 listRemovals.put(
                         column.name(),
                         target.prepare(
-                                "UPDATE %s USING TIMESTAMP ? SET %s = %s - ?%s"
+                                "UPDATE %s USING TIMESTAMP ?%s SET %s = %s - ?%s"
                                         .formatted(
                                                 table.name(),
+                                                writeId,
                                                 column.name(),
                                                 column.name(),
                                                 where)));
             }
         }
-        String using = " USING TIMESTAMP ? AND TTL ?";
+        String using = " USING TIMESTAMP ? AND TTL ?" + writeId;
         update =
                 columns.isEmpty()
                         ? null
@@ -84,13 +84,13 @@ final class RowStatements {
                                 "UPDATE %s%s SET %s%s"
                                         .formatted(
                                                 table.name(),
-                                                isCounterTable ? "" : using,
+                                                using,
                                                 String.join(", ", assignments),
                                                 where));
-        // Only INSERT writes a row marker. Static rows, counter rows and compact rows with a value
+        // Only INSERT writes a row marker. Static rows and compact rows with a value
         // column have none.
         insert =
-                isStatic || isCounterTable || (table.isCompact() && !columns.isEmpty())
+                isStatic || (table.isCompact() && !columns.isEmpty())
                         ? null
                         : target.prepare(
                                 "INSERT INTO %s (%s) VALUES (%s)%s"
@@ -109,14 +109,11 @@ final class RowStatements {
                     .map(field -> name + "." + CqlWords.identifier(field) + " = ?")
                     .toList();
         }
-        return List.of(
-                column.type().isMultiCell() || column.type().isCounter()
-                        ? name + " = " + name + " + ?"
-                        : name + " = ?");
+        return List.of(column.type().isMultiCell() ? name + " = " + name + " + ?" : name + " = ?");
     }
 
-    /// @param existing the target's row, which the caller has read if the source's has counters or lists
-    /// @param keptColumns the counter and list columns that stay as they are on the target
+    /// @param existing the target's row, which the caller has read if the source's has lists
+    /// @param keptColumns the list columns that stay as they are on the target
     List<BoundStatement> build(
             RowImage row, @Nullable RowImage existing, Predicate<Column> keptColumns) {
         List<Cell> cells =
@@ -124,9 +121,7 @@ final class RowStatements {
                         .filter(cell ->
                                 cell.column().isIdempotent() || !keptColumns.test(cell.column()))
                         .toList();
-        if (isCounterTable) {
-            return cells.isEmpty() ? List.of() : List.of(increments(row, cells, existing));
-        }
+        long writeId = hasWriteIds ? firstWriteId(cells, existing) : 0;
         List<BoundStatement> statements = new ArrayList<>();
         if (existing != null) {
             cells.stream()
@@ -147,25 +142,34 @@ final class RowStatements {
             statements.add(
                     withTimes(
                                     builder,
-                                    insert.getVariableDefinitions().size() - USING_MARKERS,
+                                    insert.getVariableDefinitions().size() - usingMarkers,
                                     row,
                                     marker,
-                                    now)
+                                    now,
+                                    writeId)
                             .build());
         }
         for (Group group : groups) {
             if (isLive(row, group.times(), now)) {
                 statements.add(
-                        withTimes(
-                                        update(row, group.cells(), USING_MARKERS),
-                                        0,
-                                        row,
-                                        group.times(),
-                                        now)
+                        withTimes(update(row, group.cells()), 0, row, group.times(), now, writeId)
                                 .build());
             }
+            writeId += group.cells().size();
         }
         return statements;
+    }
+
+    /// The lower half of a write id counts list elements. The upper half differs for each pair of old and new lists, because
+    /// the tombstones of removed elements would shadow new ones with the same ids.
+    private static long firstWriteId(List<Cell> cells, @Nullable RowImage existing) {
+        List<Cell> elements =
+                Stream.concat(
+                                cells.stream(),
+                                existing == null ? Stream.empty() : existing.cells().stream())
+                        .filter(cell -> !cell.column().isIdempotent())
+                        .toList();
+        return elements.isEmpty() ? 0 : WriteIds.of(elements) << Integer.SIZE;
     }
 
     /// CQL does not show a row marker. The oldest cell's write time lets any later deletion win, and the longest TTL keeps the
@@ -235,49 +239,26 @@ final class RowStatements {
                     Objects.requireNonNull(listRemovals.get(list.name())).boundStatementBuilder();
             statements.add(
                     withKey(
-                                    builder.setLong(0, writeTime)
-                                            .setBytesUnsafe(1, Values.collection(elements)),
-                                    2,
+                                    withWriteId(builder, 1, 0)
+                                            .setLong(0, writeTime)
+                                            .setBytesUnsafe(
+                                                    usingMarkers - 1, Values.collection(elements)),
+                                    usingMarkers,
                                     existing)
                             .build());
         }
     }
 
-    /// Adds the difference to the target's counters, so that a second copy adds nothing.
-    private BoundStatement increments(
-            RowImage row, List<Cell> counters, @Nullable RowImage existing) {
-        List<Cell> deltas = new ArrayList<>();
-        for (Cell counter : counters) {
-            List<Cell> current = existing == null ? List.of() : existing.cellsOf(counter.column());
-            long delta = count(counter) - (current.isEmpty() ? 0 : count(current.getFirst()));
-            deltas.add(
-                    new Cell(
-                            counter.column(),
-                            0,
-                            null,
-                            ByteBuffer.allocate(Long.BYTES).putLong(0, delta),
-                            Cell.UNKNOWN,
-                            0));
-        }
-        return update(row, deltas, 0).build();
-    }
-
-    private static long count(Cell counter) {
-        return counter.value().getLong(counter.value().position());
-    }
-
-    /// @param firstSlot the position of the first assignment's bind marker
-    private BoundStatementBuilder update(RowImage row, List<Cell> cells, int firstSlot) {
+    private BoundStatementBuilder update(RowImage row, List<Cell> cells) {
         PreparedStatement prepared = Objects.requireNonNull(update);
         BoundStatementBuilder builder =
                 withKey(
                         prepared.boundStatementBuilder(),
                         prepared.getVariableDefinitions().size() - row.key().size(),
                         row);
-        for (int slot :
-                listSlots) { // Cassandra 5.0 fails on an unset append, and an empty one has no
-            // effect
-            builder = builder.setBytesUnsafe(firstSlot + slot, Values.collection(List.of()));
+        // Cassandra 5.0 fails on an unset append, and an empty one has no effect.
+        for (int slot : listSlots) {
+            builder = builder.setBytesUnsafe(usingMarkers + slot, Values.collection(List.of()));
         }
         int start = 0;
         while (start < cells.size()) {
@@ -290,7 +271,7 @@ final class RowStatements {
             }
             ByteBuffer value =
                     isCollection ? Values.collection(cells.subList(start, end)) : cell.value();
-            builder = builder.setBytesUnsafe(firstSlot + slot(updateSlots, cell), value);
+            builder = builder.setBytesUnsafe(usingMarkers + slot(updateSlots, cell), value);
             start = end;
         }
         return builder;
@@ -300,7 +281,7 @@ final class RowStatements {
         return Objects.requireNonNull(slots.get(cell.column().name())) + cell.field();
     }
 
-    private static BoundStatementBuilder withKey(
+    static BoundStatementBuilder withKey(
             BoundStatementBuilder unbound, int firstSlot, RowImage row) {
         BoundStatementBuilder builder = unbound;
         for (int i = 0; i < row.key().size(); i++) {
@@ -313,14 +294,20 @@ final class RowStatements {
         return times.ttl() == 0 || row.remainingTtl(times.ttl(), nowNanos) > 0;
     }
 
+    private BoundStatementBuilder withWriteId(BoundStatementBuilder builder, int slot, long id) {
+        return hasWriteIds ? builder.setBytesUnsafe(slot, WriteIds.encode(id)) : builder;
+    }
+
     /// An explicit TTL of 0 overrides the table's default.
-    private static BoundStatementBuilder withTimes(
+    private BoundStatementBuilder withTimes(
             BoundStatementBuilder builder,
             int firstSlot,
             RowImage row,
             Times times,
-            long nowNanos) {
-        return builder.setLong(firstSlot, times.writeTime())
+            long nowNanos,
+            long writeId) {
+        return withWriteId(builder, firstSlot + 2, writeId)
+                .setLong(firstSlot, times.writeTime())
                 .setInt(
                         firstSlot + 1,
                         times.ttl() == 0 ? 0 : row.remainingTtl(times.ttl(), nowNanos));

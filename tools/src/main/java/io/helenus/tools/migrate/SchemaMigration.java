@@ -5,10 +5,13 @@ import io.helenus.tools.migrate.SchemaObject.Kind;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/// Creates the source's schema objects on the target, or compares them. An object that exists on the target is never changed.
+/// Creates the source's schema objects on the target, or compares them. An object that exists on the target is not changed, unless
+/// an interrupted run has left it incomplete.
 record SchemaMigration(
         ClusterSchema source,
         Endpoint target,
@@ -17,14 +20,16 @@ record SchemaMigration(
         Report report) {
     /// The options that decide which data is visible. A table is not created without them.
     private static final Set<String> ESSENTIAL_OPTIONS =
-            Set.of("default_time_to_live", "gc_grace_seconds");
+            Set.of("default_time_to_live", "gc_grace_seconds", SchemaParser.CONFLICT_RESOLUTION);
+
+    /// The comment of a table or view whose options are being set one by one.
+    private static final String INCOMPLETE = "helenus migrate has not set all options yet";
 
     /// Translates all replication settings first, so that a wrong data centre name leaves the target unchanged.
-    private List<SchemaObject> missingObjects() throws InterruptedException {
+    private List<SchemaObject> missingObjects(ClusterSchema existing) {
         source.omissions().forEach(omission -> report.warning(omission + " is not copied"));
-        Set<String> existing = ClusterSchema.read(target, selection).objects().keySet();
         return source.objects().values().stream()
-                .filter(object -> !existing.contains(object.label()))
+                .filter(object -> !existing.objects().containsKey(object.label()))
                 .map(this::translated)
                 .toList();
     }
@@ -41,11 +46,18 @@ record SchemaMigration(
     }
 
     void print() throws InterruptedException {
-        missingObjects().forEach(object -> report.statement(object.createStatement()));
+        missingObjects(ClusterSchema.read(target, selection))
+                .forEach(object -> report.statement(object.createStatement()));
     }
 
     void copy() throws InterruptedException {
-        List<SchemaObject> missing = missingObjects();
+        ClusterSchema existing = ClusterSchema.read(target, selection);
+        List<SchemaObject> missing = missingObjects(existing);
+        for (SchemaObject object : source.objects().values()) {
+            if (isIncomplete(existing.objects().get(object.label()))) {
+                setOptions(object);
+            }
+        }
         int created = 0;
         for (SchemaObject object : missing) {
             try {
@@ -67,6 +79,10 @@ record SchemaMigration(
                                 source.objects().size() - missing.size()));
     }
 
+    private static boolean isIncomplete(@Nullable SchemaObject object) {
+        return object != null && INCOMPLETE.equals(object.options().get("comment"));
+    }
+
     private void create(SchemaObject object) throws InterruptedException {
         try {
             target.changeSchema(object.createStatement());
@@ -82,22 +98,30 @@ record SchemaMigration(
     private void createOptionByOption(SchemaObject object) throws InterruptedException {
         Map<String, Object> essential = new TreeMap<>(object.options());
         essential.keySet().retainAll(ESSENTIAL_OPTIONS);
+        essential.put("comment", INCOMPLETE);
         target.changeSchema(object.withOptions(essential).createStatement());
-        for (Map.Entry<String, Object> option : object.options().entrySet()) {
+        setOptions(object);
+    }
+
+    private void setOptions(SchemaObject object) throws InterruptedException {
+        String alter = "ALTER %s %s WITH ".formatted(object.kind().keyword(), object.name());
+        Map<String, Object> options = new TreeMap<>(object.options());
+        options.keySet().removeAll(ESSENTIAL_OPTIONS);
+        Object comment = Objects.requireNonNullElse(options.remove("comment"), "");
+        for (Map.Entry<String, Object> option : options.entrySet()) {
             String assignment = option.getKey() + " = " + Cql.literal(option.getValue());
             try {
-                target.changeSchema(
-                        "ALTER %s %s WITH %s"
-                                .formatted(object.kind().keyword(), object.name(), assignment));
+                target.changeSchema(alter + assignment);
             } catch (QueryValidationException e) {
                 report.warning(
                         "%s has the target's default instead of %s: %s"
                                 .formatted(object.label(), assignment, e.getMessage()));
             }
         }
+        target.changeSchema(alter + "comment = " + Cql.literal(comment));
     }
 
-    /// Options and replication are not compared, because operators tune them for each cluster. Indexes, views and aggregates
+    /// Replication and most options are not compared, because operators tune them for each cluster. Indexes, views and aggregates
     /// only have to exist, because releases spell their definitions differently.
     void verify() throws InterruptedException {
         ClusterSchema found = ClusterSchema.read(target, selection);
@@ -110,9 +134,26 @@ record SchemaMigration(
                 report.difference(
                         "%s: source has %s; target has %s"
                                 .formatted(object.label(), definition(object), definition(other)));
+            } else if (isIncomplete(other)) {
+                report.difference(object.label() + ": an interrupted run has not set all options");
+            } else {
+                compareOptions(object, other);
             }
         }
         report.result("Schema: compared " + Report.count(source.objects().size(), "object"));
+    }
+
+    /// These options change what statements mean.
+    private void compareOptions(SchemaObject object, SchemaObject other) {
+        for (String option :
+                List.of(SchemaParser.CONFLICT_RESOLUTION, SchemaParser.TRANSACTIONAL_MODE)) {
+            Object value = object.options().get(option);
+            if (value != null && !value.equals(other.options().get(option))) {
+                report.difference(
+                        "%s: the target lacks %s = %s"
+                                .formatted(object.label(), option, Cql.literal(value)));
+            }
+        }
     }
 
     private static String definition(SchemaObject object) {

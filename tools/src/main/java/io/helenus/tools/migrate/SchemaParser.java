@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds a [ClusterSchema] from the rows of `system_schema` of Cassandra 3.0 to 5.0, ScyllaDB or Helenus.
 final class SchemaParser {
+    static final String CONFLICT_RESOLUTION = "conflict_resolution";
+    static final String TRANSACTIONAL_MODE = "transactional_mode";
+
+    /// Begins the names of a change feed's options in `extensions`.
+    private static final String FEED_PREFIX = "cdc.";
+
     /// The columns of `tables` and `views` that are not options, and the options that Cassandra 4.0 removed.
     private static final Set<String> NOT_OPTIONS =
             Set.of(
@@ -244,7 +250,9 @@ final class SchemaParser {
                 regulars,
                 isCompact,
                 maskedTables.containsKey(name),
-                row.number("default_time_to_live"));
+                row.number("default_time_to_live"),
+                "siblings".equals(row.map("extensions").get(CONFLICT_RESOLUTION)),
+                row.map("extensions").containsKey(TRANSACTIONAL_MODE));
     }
 
     private void addTable(SystemRow row) {
@@ -272,13 +280,31 @@ final class SchemaParser {
                     "%s is a Thrift super column family, which cannot be copied; skip it with --exclude"
                             .formatted(name));
         }
-        row.map("extensions")
-                .keySet()
-                .forEach(extension ->
-                        omissions.add("option %s of table %s".formatted(extension, name)));
+        Map<String, Object> options = options(row);
+        addExtensions(row, name, options);
         tables.put(name, table);
         String body = "CREATE TABLE IF NOT EXISTS %s (\n%s\n)".formatted(name, columnList(table));
-        add(new SchemaObject(Kind.TABLE, name, body, clauses(table), options(row)));
+        add(new SchemaObject(Kind.TABLE, name, body, clauses(table), options));
+    }
+
+    /// Adds the options that Helenus shows in `extensions`, and notes the omission of other products' extensions.
+    private void addExtensions(SystemRow row, String table, Map<String, Object> options) {
+        Map<String, String> feed = new TreeMap<>();
+        row.map("extensions")
+                .forEach((name, value) -> {
+                    if (name.equals(CONFLICT_RESOLUTION)) {
+                        options.put(name, value);
+                    } else if (name.equals(TRANSACTIONAL_MODE)) {
+                        options.put(name, "full"); // also while it is `enabling`
+                    } else if (name.startsWith(FEED_PREFIX)) {
+                        feed.put(name.substring(FEED_PREFIX.length()), value);
+                    } else {
+                        omissions.add("option %s of table %s".formatted(name, table));
+                    }
+                });
+        if (!feed.isEmpty()) {
+            options.put("cdc", feed);
+        }
     }
 
     private String columnList(TableDefinition table) {

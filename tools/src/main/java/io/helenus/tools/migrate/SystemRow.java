@@ -1,6 +1,8 @@
 package io.helenus.tools.migrate;
 
 import com.datastax.oss.driver.api.core.cql.Row;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,8 +47,15 @@ record SystemRow(Map<String, Object> values) {
     Map<String, String> map(String column) {
         Map<String, String> texts = new LinkedHashMap<>();
         if (values.get(column) instanceof Map<?, ?> map) {
-            map.forEach((key, value) -> texts.put(key.toString(), value.toString()));
+            map.forEach((key, value) -> texts.put(key.toString(), decoded(value)));
         }
         return texts;
+    }
+
+    /// Helenus stores UTF-8 in the blobs of `extensions`.
+    private static String decoded(Object value) {
+        return value instanceof ByteBuffer bytes
+                ? StandardCharsets.UTF_8.decode(bytes.duplicate()).toString()
+                : value.toString();
     }
 }

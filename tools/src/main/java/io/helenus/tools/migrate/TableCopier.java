@@ -6,7 +6,6 @@ import com.datastax.oss.driver.api.core.cql.BatchableStatement;
 import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
-import io.helenus.tools.client.Retries;
 import io.helenus.tools.migrate.RowImage.Cell;
 import io.helenus.tools.migrate.TableDefinition.Column;
 import java.nio.ByteBuffer;
@@ -18,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/// Copies the rows of one table, a token range at a time. Any thread.
+/// Copies the rows of a table without counters and siblings, a token range at a time. Any thread.
 final class TableCopier {
     /// Requests in flight for each range.
     static final int REQUESTS_PER_RANGE = 16;
@@ -27,46 +26,39 @@ final class TableCopier {
     private static final int MAX_BATCH_STATEMENTS = 200;
     private static final int MAX_BATCH_BYTES = 64 << 10;
 
+    /// Of a row with lists and write ids. Its removals and appends stay in one request as far as possible.
+    private static final int MAX_LIST_BATCH_STATEMENTS = 50_000;
+
+    private static final int MAX_LIST_BATCH_BYTES = 1 << 20;
+
+    private final CopyContext context;
     private final Endpoint target;
     private final TableDefinition table;
     private final TableReader sourceReader;
-    private final TableReader targetReader;
     private final RowComparison comparison;
     private final long assumedWriteTime;
     private final RowStatements staticStatements;
     private final RowStatements regularStatements;
 
-    TableCopier(
-            TableReader sourceReader,
-            Endpoint target,
-            TableDefinition table,
-            int ttlTolerance,
-            long assumedWriteTime)
-            throws InterruptedException {
-        this.sourceReader = sourceReader;
-        this.target = target;
-        this.assumedWriteTime = assumedWriteTime;
-        this.table = table;
+    TableCopier(CopyContext context) throws InterruptedException {
+        this.context = context;
+        sourceReader = context.sourceReader();
+        target = context.target();
+        assumedWriteTime = context.options().assumedWriteTime;
+        table = context.table();
         // A dual write may have given the target the same list with a later write time. Rewriting
-        // it would lose it, because the
-        // tombstone of that write shadows the source's elements.
-        comparison = new RowComparison(table, ttlTolerance, true);
-        targetReader = new TableReader(target, table);
-        staticStatements = new RowStatements(target, table, true, assumedWriteTime);
-        regularStatements = new RowStatements(target, table, false, assumedWriteTime);
+        // it would lose it, because the tombstone of that write shadows the source's elements.
+        comparison = context.comparison(true);
+        staticStatements = new RowStatements(context, true);
+        regularStatements = new RowStatements(context, false);
     }
 
     void copy(TablePass.Range range) throws InterruptedException {
-        TableReader.Scan scan = sourceReader.scan(range.start(), range.end());
-        for (List<RowImage> page = scan.nextPage();
-                !page.isEmpty() && !range.isCancelled();
-                page = scan.nextPage()) {
-            Parallel.forEach(batches(page), REQUESTS_PER_RANGE, this::write);
-            range.processed(page);
-        }
+        sourceReader.forEachPage(
+                range, page -> Parallel.forEach(batches(page), REQUESTS_PER_RANGE, this::write));
     }
 
-    /// Consecutive rows of a partition are written together, as one mutation. A row with counters or lists stays alone.
+    /// Consecutive rows of a partition are written together, as one mutation. A row with lists stays alone.
     private List<List<RowImage>> batches(List<RowImage> page) {
         List<List<RowImage>> batches = new ArrayList<>();
         List<RowImage> open = null;
@@ -100,31 +92,29 @@ final class TableCopier {
 
     /// Each attempt builds its statements again, from the TTLs that remain and from what the target has by then.
     private void write(List<RowImage> rows) throws InterruptedException {
-        boolean isIdempotent = isIdempotent(rows.getFirst());
+        RowImage first = rows.getFirst();
         try {
             target.retries()
                     .run(_ -> {
-                        List<BoundStatement> statements = new ArrayList<>();
-                        for (RowImage row : rows) {
-                            statements.addAll(
-                                    isIdempotent
-                                            ? statementsOf(row).build(row, null, _ -> false)
-                                            : reconcile(row));
+                        if (!isIdempotent(first)) {
+                            writeWithLists(first);
+                            return true;
                         }
-                        send(statements, isIdempotent);
+                        List<BoundStatement> statements = new ArrayList<>();
+                        rows.forEach(row ->
+                                statements.addAll(statementsOf(row).build(row, null, _ -> false)));
+                        for (Statement<?> request :
+                                requests(statements, MAX_BATCH_STATEMENTS, MAX_BATCH_BYTES)) {
+                            target.write(request, true);
+                        }
                         return true;
                     });
         } catch (QueryValidationException e) {
-            throw new MigrationException(
-                    "the target rejected %s%s: %s"
-                            .formatted(
-                                    comparison.location(rows.getFirst()),
-                                    rows.size() == 1
-                                            ? ""
-                                            : " or one of the next "
-                                                    + Report.count(rows.size() - 1L, "row"),
-                                    e.getMessage()),
-                    e);
+            String others =
+                    rows.size() == 1
+                            ? ""
+                            : " or one of the next " + Report.count(rows.size() - 1L, "row");
+            throw context.rejected(first, others, e);
         }
     }
 
@@ -132,27 +122,64 @@ final class TableCopier {
         return row.isStatic() ? staticStatements : regularStatements;
     }
 
-    /// Reads before it writes. The target may already have the counters and lists, from dual writes, an interrupted run or a write
-    /// that timed out.
-    private List<BoundStatement> reconcile(RowImage scanned) throws InterruptedException {
-        RowImage existing = targetReader.lookup(scanned);
-        if (existing == null) {
-            return statementsOf(scanned).build(scanned, null, _ -> false);
-        }
-        boolean conflicts =
-                existing.cells().stream()
-                        .map(Cell::column)
-                        .distinct()
-                        .anyMatch(column ->
-                                !column.isIdempotent()
-                                        && comparison.difference(column, scanned, existing)
-                                                != null);
+    /// Reads before it writes. The target may already have the lists, from dual writes, an interrupted run or a write that
+    /// timed out.
+    private void writeWithLists(RowImage scanned) throws InterruptedException {
+        RowImage existing = context.targetReader().lookup(scanned);
         // The target may have a dual write that is newer than the scanned page, and must not lose
         // it.
-        RowImage row = conflicts ? sourceReader.lookup(scanned) : scanned;
+        RowImage row =
+                existing != null && conflicts(scanned, existing)
+                        ? sourceReader.lookup(scanned)
+                        : scanned;
         if (row == null) {
-            return List.of();
+            return;
         }
+        List<BoundStatement> statements =
+                existing == null
+                        ? statementsOf(row).build(row, null, _ -> false)
+                        : reconcile(row, existing);
+        List<Statement<?>> requests =
+                context.hasWriteIds()
+                        ? requests(statements, MAX_LIST_BATCH_STATEMENTS, MAX_LIST_BATCH_BYTES)
+                        : requests(statements, MAX_BATCH_STATEMENTS, MAX_BATCH_BYTES);
+        boolean removes = existing != null && hasStaleList(row, existing, false);
+        boolean appends = existing == null || hasStaleList(row, existing, true);
+        CopyContext.ReadBack readBack =
+                () -> {
+                    RowImage found = context.targetReader().lookup(row);
+                    return found != null && !hasStaleList(row, found, true);
+                };
+        for (Statement<?> request : requests) {
+            if (!removes && (!appends || context.hasWriteIds())) {
+                target.write(request, true);
+            } else if (!context.writeOnce(row, request, readBack)) {
+                writeWithLists(row); // only the lists were read back
+                return;
+            }
+        }
+    }
+
+    /// Whether a list of the source has to be written to the target.
+    ///
+    /// @param countsEmpty whether to consider lists that have no element on the target
+    private boolean hasStaleList(RowImage row, RowImage existing, boolean countsEmpty) {
+        return table.columns(row.isStatic()).stream()
+                .filter(column -> !column.isIdempotent() && !row.cellsOf(column).isEmpty())
+                .filter(column -> countsEmpty || !existing.cellsOf(column).isEmpty())
+                .anyMatch(column -> !isCurrent(column, row, existing));
+    }
+
+    private boolean conflicts(RowImage row, RowImage existing) {
+        return existing.cells().stream()
+                .map(Cell::column)
+                .distinct()
+                .anyMatch(column ->
+                        !column.isIdempotent()
+                                && comparison.difference(column, row, existing) != null);
+    }
+
+    private List<BoundStatement> reconcile(RowImage row, RowImage existing) {
         Set<String> kept = new HashSet<>();
         for (Column column : table.columns(row.isStatic())) {
             if (!column.isIdempotent() && isCurrent(column, row, existing)) {
@@ -196,7 +223,7 @@ final class TableCopier {
         return cell.hasTimes() ? cell.writeTime() : assumedWriteTime;
     }
 
-    /// Whether the target's counter or list is equal to the source's, or has an element that was written later than the source's
+    /// Whether the target's list is equal to the source's, or has an element that was written later than the source's
     /// list. As for other cells, the later write wins.
     private boolean isCurrent(Column column, RowImage row, RowImage existing) {
         List<Cell> expected = row.cellsOf(column);
@@ -209,39 +236,30 @@ final class TableCopier {
                                 cell.writeTime() > newest && !values.contains(cell.value()));
     }
 
-    /// Sends the statements of one partition in order, in unlogged batches of a bounded size.
-    private void send(List<BoundStatement> statements, boolean isIdempotent)
-            throws InterruptedException {
-        List<BatchableStatement<?>> batch = new ArrayList<>();
+    /// The statements of one partition in order, in unlogged batches of a bounded size.
+    private static List<Statement<?>> requests(
+            List<BoundStatement> statements, int maxStatements, int maxBytes) {
+        List<List<BatchableStatement<?>>> batches = new ArrayList<>();
         long bytes = 0;
         for (BoundStatement statement : statements) {
             long size =
                     statement.getValues().stream()
                             .mapToLong(value -> value == null ? 0 : value.remaining())
                             .sum();
-            if (batch.size() == MAX_BATCH_STATEMENTS || bytes + size > MAX_BATCH_BYTES) {
-                execute(batch, isIdempotent);
-                batch = new ArrayList<>();
+            if (batches.isEmpty()
+                    || batches.getLast().size() == maxStatements
+                    || bytes + size > maxBytes) {
+                batches.add(new ArrayList<>());
                 bytes = 0;
             }
-            batch.add(statement);
+            batches.getLast().add(statement);
             bytes += size;
         }
-        execute(batch, isIdempotent);
-    }
-
-    private void execute(List<BatchableStatement<?>> batch, boolean isIdempotent)
-            throws InterruptedException {
-        if (!batch.isEmpty()) {
-            Statement<?> request =
-                    batch.size() == 1
-                            ? batch.getFirst()
-                            : BatchStatement.newInstance(BatchType.UNLOGGED, batch);
-            var _ =
-                    Retries.executeOnce(
-                            target.session(),
-                            request.setConsistencyLevel(target.consistency())
-                                    .setIdempotent(isIdempotent));
-        }
+        return batches.stream()
+                .<Statement<?>>map(batch ->
+                        batch.size() == 1
+                                ? batch.getFirst()
+                                : BatchStatement.newInstance(BatchType.UNLOGGED, batch))
+                .toList();
     }
 }

@@ -21,7 +21,9 @@ record TableDefinition(
         List<Column> regulars,
         boolean isCompact,
         boolean isMasked,
-        int defaultTtl) {
+        int defaultTtl,
+        boolean keepsSiblings,
+        boolean isTransactional) {
 
     /// @param name in CQL syntax
     /// @param typeName as the schema tables show it
@@ -41,6 +43,18 @@ record TableDefinition(
 
     List<Column> primaryKey() {
         return Stream.concat(partitionKey.stream(), clustering.stream()).toList();
+    }
+
+    boolean hasCounters() {
+        return Stream.concat(statics.stream(), regulars.stream())
+                .anyMatch(column -> column.type().isCounter());
+    }
+
+    /// Whether ordinary statements can write a row twice without a change.
+    boolean isIdempotent() {
+        return !keepsSiblings
+                && Stream.concat(statics.stream(), regulars.stream())
+                        .allMatch(Column::isIdempotent);
     }
 
     /// The key columns of a static or a regular row.
@@ -63,6 +77,10 @@ record TableDefinition(
         if (!areEqual(partitionKey, target.partitionKey)
                 || !areEqual(clustering, target.clustering)) {
             return "the primary key or the clustering order differs";
+        }
+        if (keepsSiblings != target.keepsSiblings) {
+            return "only the %s's table has conflict_resolution = 'siblings'"
+                    .formatted(keepsSiblings ? "source" : "target");
         }
         for (boolean isStatic : List.of(true, false)) {
             for (Column column : columns(isStatic)) {

@@ -126,7 +126,7 @@ final class TablePass {
             advance(page.getLast().token().subtract(BigInteger.ONE));
         }
 
-        /// Keeps the checkpoint before a difference, so that a resumed verification reports it again.
+        /// Keeps the checkpoint before a difference, so that a resumed run reports it again.
         void holdCheckpoint() {
             holdsCheckpoint = true;
         }

@@ -102,14 +102,38 @@ final class TableReader {
         for (int i = 0; i < like.key().size(); i++) {
             builder = builder.setBytesUnsafe(i, like.key().get(i));
         }
-        Row row =
+        AsyncResultSet result =
                 Retries.executeOnce(
-                                cluster.session(),
-                                builder.setConsistencyLevel(cluster.consistency())
-                                        .setIdempotence(true)
-                                        .build())
-                        .one();
-        return row == null ? null : decode(row, like.isStatic(), System.nanoTime());
+                        cluster.session(),
+                        builder.setConsistencyLevel(cluster.consistency())
+                                .setIdempotence(true)
+                                .build());
+        List<RowImage> rows = new ArrayList<>();
+        for (Row row : result.currentPage()) {
+            RowImage image = decode(row, like.isStatic(), System.nanoTime());
+            if (image != null) {
+                rows.add(image);
+            }
+        }
+        return rows.isEmpty() ? null : joinSiblings(rows).getFirst();
+    }
+
+    /// The versions of a row are adjacent result rows, and a page never splits them.
+    private List<RowImage> joinSiblings(List<RowImage> results) {
+        if (!table.keepsSiblings()) {
+            return results;
+        }
+        List<RowImage> rows = new ArrayList<>();
+        RowComparison keys = new RowComparison(table, 0, false);
+        int start = 0;
+        for (int end = 1; end <= results.size(); end++) {
+            if (end == results.size()
+                    || keys.compareKeys(results.get(start), results.get(end)) != 0) {
+                rows.add(RowImage.ofSiblings(results.subList(start, end)));
+                start = end;
+            }
+        }
+        return rows;
     }
 
     /// @return null if the result has no such row: the static columns are null, or the partition has nothing else
@@ -168,6 +192,18 @@ final class TableReader {
         }
     }
 
+    /// Scans a range, and records the progress after each page.
+    void forEachPage(TablePass.Range range, Parallel.Task<List<RowImage>> task)
+            throws InterruptedException {
+        Scan pages = scan(range.start(), range.end());
+        for (List<RowImage> page = pages.nextPage();
+                !page.isEmpty() && !range.isCancelled();
+                page = pages.nextPage()) {
+            task.run(page);
+            range.processed(page);
+        }
+    }
+
     /// Scans the tokens above `start`, up to and including `end`.
     Scan scan(BigInteger start, BigInteger end) {
         return new Scan(
@@ -205,7 +241,7 @@ final class TableReader {
                                 cluster.maxPageRows(), PageReader.nextPageRows(page, count, bytes));
                 next = state == null ? null : statement.setPagingState(state).setPageSize(pageRows);
             }
-            return rows;
+            return joinSiblings(rows);
         }
 
         /// @return the size of the response's values

@@ -81,6 +81,29 @@ final class Values {
                 : Math.max(1, value.getInt(value.position()));
     }
 
+    /// The value of a column that has these cells, of which there is at least one.
+    static ByteBuffer join(List<Cell> cells) {
+        CqlType type = cells.getFirst().column().type();
+        if (!type.isMultiCell()) {
+            return cells.getFirst().value();
+        }
+        if (type.isCollection()) {
+            return collection(cells);
+        }
+        int fields = cells.getLast().field() + 1;
+        ByteBuffer out =
+                ByteBuffer.allocate(
+                        fields * Integer.BYTES + cells.stream().mapToInt(Cell::size).sum());
+        int field = 0;
+        for (Cell cell : cells) {
+            while (field++ < cell.field()) {
+                out.putInt(-1); // null
+            }
+            out.putInt(cell.value().remaining()).put(cell.value().duplicate());
+        }
+        return out.flip();
+    }
+
     /// A list, set or map of the cells.
     static ByteBuffer collection(List<Cell> cells) {
         int size = Integer.BYTES;

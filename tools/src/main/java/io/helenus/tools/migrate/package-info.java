@@ -13,9 +13,17 @@
 ///
 /// # Repeating work is safe
 ///
-/// A resumed run repeats the pages since the last checkpoint, and a retry repeats a write that may have been applied. Most
-/// cells are idempotent because they keep their write time. Counters and list elements are not, so the target's row is read
-/// first: a counter is incremented by the difference, and a list is rewritten only if it differs.
+/// A resumed run repeats the pages since the last checkpoint, a retry repeats a write that may have been applied, and a write
+/// that has timed out can still be applied at any later time. Most cells are idempotent because they keep their write time.
+/// Counters, list elements and siblings are not. The target's row is read first, at a quorum, and only the difference is written:
+///
+/// | data     | copied by       | to Helenus, with [WriteIds]                | to other servers                              |
+/// |----------|-----------------|--------------------------------------------|-----------------------------------------------|
+/// | counters | [CounterCopier] | one shard that each write replaces         | an increment, by [CopyContext#writeOnce]      |
+/// | lists    | [TableCopier]   | element ids from a hash of the list        | an append, by [CopyContext#writeOnce]         |
+/// | siblings | [SiblingCopier] | a dot from a hash of the version           | refused                                       |
+///
+/// Removing the elements of a list that differs is never idempotent.
 ///
 /// # Checkpoint file
 ///

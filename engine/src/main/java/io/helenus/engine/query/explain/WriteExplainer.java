@@ -53,7 +53,7 @@ public final class WriteExplainer {
     public void add(ModificationPlan plan, ReplicatedTable stored) {
         TableSchema table = plan.table();
         statements++;
-        isTransactional |= stored.isTransactional();
+        isTransactional |= stored.isTransactional() && !plan.isIdempotentWrite();
         out.add(Step.STATEMENT, plan.summary() + " " + name(table));
         Target target =
                 keyspaces.computeIfAbsent(
@@ -69,7 +69,7 @@ public final class WriteExplainer {
         }
         if (table.isCounter()) {
             counterTables.add(name(table));
-        } else if (table.keepsSiblings() && !plan.deletesRows()) {
+        } else if (table.keepsSiblings() && !plan.deletesRows() && !plan.isIdempotentWrite()) {
             out.add(
                     Step.CONDITION,
                     "one replica reads the row's siblings and stores the write first");

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 final class AddToCounter extends ColumnOperation.Simple {
     private record Change(ValueTerm value, boolean isSubtraction) {}
 
+    /// The first half of the id of a shard that belongs to a write id. It has UUID version 0, so no host id has it.
+    private static final long WRITE_ID_SHARD = 1;
+
     private final List<Change> changes;
 
     private AddToCounter(ColumnSchema column, List<Change> changes) {
@@ -49,7 +52,15 @@ final class AddToCounter extends ColumnOperation.Simple {
                 isChanged = true;
             }
         }
-        if (isChanged) {
+        if (isChanged && times.hasWriteId) { // replaces the earlier writes with that id
+            row.counterShard(
+                    column.id(),
+                    times.timestamp,
+                    WRITE_ID_SHARD,
+                    times.writeId,
+                    times.timestamp,
+                    sum);
+        } else if (isChanged) {
             row.increment(column.id(), times.timestamp, sum);
         }
     }

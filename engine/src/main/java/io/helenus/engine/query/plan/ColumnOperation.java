@@ -147,8 +147,14 @@ abstract sealed class ColumnOperation {
                 case ListType _ -> {
                     elements.wrap(type, array, offset, length);
                     TimeUuids uuids = workspace.evaluation.timeUuids();
-                    while (elements.next()) {
-                        if (times.ordersLists) {
+                    for (int i = 0; elements.next(); i++) {
+                        if (times.hasWriteId) { // after all prepended, before all appended
+                            orderedPath(
+                                    workspace,
+                                    PrependElements.REFERENCE_STEPS
+                                            + (times.writeId >>> Integer.SIZE),
+                                    Integer.toUnsignedLong((int) times.writeId) + i);
+                        } else if (times.ordersLists) {
                             orderedPath(
                                     workspace,
                                     times.timestamp * TimeUuid.STEPS,

@@ -29,7 +29,7 @@ final class CounterRules {
         if (condition != null) {
             throw CqlException.invalid("Conditional updates are not supported on counter tables");
         }
-        if (using.timestamp() != null) {
+        if (using.timestamp() != null && using.context() == null) {
             throw CqlException.invalid("Cannot provide custom timestamp for counter updates");
         }
         if (using.ttl() != null) {

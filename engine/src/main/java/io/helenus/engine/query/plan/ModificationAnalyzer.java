@@ -219,7 +219,10 @@ public final class ModificationAnalyzer {
             }
             regulars |= !column.isStatic();
             ColumnOperation operation =
-                    condition == null && !table.options().isTransactional()
+                    condition == null
+                                    && (!table.options().isTransactional()
+                                            || update.using().timestamp() != null
+                                                    && update.using().context() != null)
                             ? operation(assignment, column)
                             : conditional(assignment, column);
             if (again && operation instanceof AddToCounter more) {

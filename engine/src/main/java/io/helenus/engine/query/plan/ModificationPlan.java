@@ -172,6 +172,12 @@ public final class ModificationPlan {
         return context;
     }
 
+    /// Whether it has both `USING TIMESTAMP` and `CONTEXT`. The context is then a write id, from which the counter shard,
+    /// the list element ids or the sibling's dot are derived. So a repetition writes the same cells.
+    public boolean isIdempotentWrite() {
+        return timestamp != null && context != null;
+    }
+
     /// What has to be true for it to be applied; null if it always is.
     public @Nullable IfClause condition() {
         return condition;
@@ -269,11 +275,7 @@ public final class ModificationPlan {
             long nowSeconds,
             WriteTimes times,
             MutationTarget target) {
-        times.set(
-                timestamp(workspace, requestTimestamp),
-                ttl(workspace),
-                nowSeconds,
-                isTransactional);
+        setTimes(workspace, requestTimestamp, nowSeconds, times);
         write(workspace, times, target);
     }
 
@@ -317,6 +319,19 @@ public final class ModificationPlan {
         writePartition(workspace, times, key.array(), key.length(), target);
     }
 
+    private void setTimes(
+            Workspace workspace, long requestTimestamp, long nowSeconds, WriteTimes times) {
+        times.set(
+                timestamp(workspace, requestTimestamp),
+                ttl(workspace),
+                nowSeconds,
+                isTransactional);
+        if (timestamp != null && context != null) {
+            context.evaluate(workspace.evaluation, workspace.slice);
+            times.setWriteId(workspace.slice);
+        }
+    }
+
     private void write(Workspace workspace, WriteTimes times, MutationTarget target) {
         if (partitions.isOneKey()) {
             ByteWriter key = workspace.partitionKey.clear();
@@ -342,11 +357,7 @@ public final class ModificationPlan {
             WriteTimes times,
             ByteWriter key,
             ByteWriter value) {
-        times.set(
-                timestamp(workspace, requestTimestamp),
-                ttl(workspace),
-                nowSeconds,
-                isTransactional);
+        setTimes(workspace, requestTimestamp, nowSeconds, times);
         ByteWriter partition = workspace.partitionKey.clear();
         partitions.writeKey(workspace.evaluation, workspace.slice, partition);
         int length = partition.length();

@@ -3,6 +3,7 @@ package io.helenus.engine.query.plan;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.siblings.CausalContext;
+import io.helenus.engine.siblings.Dot;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
@@ -11,13 +12,14 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes a write to a table with siblings: the new row, unless the statement is a `DELETE`, and the tombstones of its
-/// context. A replica adds the dot later.
+/// context. The dot is added later.
 public final class SiblingMutation {
     private SiblingMutation() {}
 
     /// @param times scratch
+    /// @return the version's dot, if the statement has a write id; otherwise null
     /// @throws CqlException if the context is invalid
-    public static void encode(
+    public static @Nullable Dot encode(
             ModificationPlan plan,
             Workspace workspace,
             long schemaEpoch,
@@ -30,12 +32,16 @@ public final class SiblingMutation {
         // The key is taken from the mutation, because evaluating it again could give another
         // uuid().
         plan.execute(workspace, 0, nowSeconds, times, target);
+        Dot dot = times.hasWriteId ? dot(times) : null;
+        if (dot != null && !plan.deletesRows()) {
+            return dot;
+        }
         byte[] context = context(plan.context(), workspace);
         if (context == null) {
             if (plan.deletesRows()) {
                 throw SiblingRules.deletionWithoutContext(plan.table());
             }
-            return;
+            return null;
         }
         MutationReader written = new MutationReader().wrap(out.finish().array(), 0, out.length());
         byte[] clustering = clustering(written);
@@ -45,8 +51,28 @@ public final class SiblingMutation {
             int key = RowKeys.PARTITION_KEY_OFFSET;
             out.begin(schemaEpoch, written.token(), row.array(), key, row.length() - key);
         }
-        CausalContext.decode(context, plan.table().id(), row.writeBytes(clustering))
-                .supersede(clustering, nowSeconds, out);
+        CausalContext superseded =
+                dot == null
+                        ? CausalContext.decode(
+                                context, plan.table().id(), row.writeBytes(clustering))
+                        : contextOf(dot);
+        superseded.supersede(clustering, nowSeconds, out);
+        return dot;
+    }
+
+    private static Dot dot(WriteTimes times) {
+        if (times.timestamp <= 0) {
+            throw CqlException.invalid(
+                    "The timestamp of a sibling is %d, but must be positive"
+                            .formatted(times.timestamp));
+        }
+        return Dot.isolated(times.writeId, times.timestamp);
+    }
+
+    private static CausalContext contextOf(Dot dot) {
+        CausalContext.Builder context = new CausalContext.Builder();
+        context.addVersion(dot);
+        return context.build();
     }
 
     /// Null if the statement has no context, or its value is null or unset.

@@ -17,7 +17,7 @@ public final class SiblingRules {
         TableSchema table = plan.table();
         Using using = statement.using();
         if (!table.keepsSiblings()) {
-            if (using.context() != null) {
+            if (using.context() != null && !plan.isIdempotentWrite()) {
                 throw CqlException.invalid(
                         "USING CONTEXT needs a table with conflict_resolution = 'siblings', and %s is not one"
                                 .formatted(table));
@@ -27,7 +27,7 @@ public final class SiblingRules {
         if (plan.condition() != null) {
             throw refusal(table, "conditional statements are not supported");
         }
-        if (using.timestamp() != null) {
+        if (using.timestamp() != null && !plan.isIdempotentWrite()) {
             throw refusal(table, "USING TIMESTAMP is not supported; use USING CONTEXT");
         }
         if (!plan.isOneRow()) {

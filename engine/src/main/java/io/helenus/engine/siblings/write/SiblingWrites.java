@@ -82,14 +82,20 @@ public final class SiblingWrites {
     /// Writes a new version of a row.
     ///
     /// @param draft one row, followed by the tombstones of its context
+    /// @param dot null unless the client has chosen it; the write then needs no leader
     /// @param warnings gets a warning for the client, before the write ends
     /// @param end called if this returns false
     /// @return whether the write is done
     public boolean write(
             ReplicatedTable table,
             ByteWriter draft,
+            @Nullable Dot dot,
             Consumer<String> warnings,
             WriteCompletion end) {
+        if (dot != null) {
+            return ordinary.write(
+                    table, new DraftVersion(draft.array(), 0, draft.length()).withDot(dot), end);
+        }
         return new Write(table, draft.toArray(), warnings, end).begin();
     }
 

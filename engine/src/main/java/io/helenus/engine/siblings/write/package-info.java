@@ -20,7 +20,8 @@
 /// with a single-use actor, which needs no read. This is how writes at `ANY` or with a sloppy quorum succeed while all
 /// replicas are down. After a leader's timeout it does not try again, because the write might get two dots.
 ///
-/// A `DELETE` has only tombstones, so it needs no leader.
+/// A `DELETE` has only tombstones, so it needs no leader. Nor does a write with a write id (`USING TIMESTAMP … AND
+/// CONTEXT`): its actor is that id, its counter the timestamp, and its client must not reuse them for other values.
 ///
 /// # Invariants
 ///
