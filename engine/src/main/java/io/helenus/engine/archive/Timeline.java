@@ -145,7 +145,7 @@ final class Timeline {
                         kind,
                         position,
                         table.truncatedAtMicros() / 1_000,
-                        0,
+                        table.incarnation(),
                         List.of(),
                         List.of());
         try {
