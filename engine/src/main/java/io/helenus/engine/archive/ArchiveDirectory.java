@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
@@ -46,6 +47,22 @@ public final class ArchiveDirectory {
             stale.invalidate();
             stale.unlinkAllBut(Set.of());
             files.delete(directory.resolve(CATALOG));
+        }
+    }
+
+    /// Where the SSTables wait for their upload.
+    public static Path links(Path directory) {
+        return directory.resolve(PENDING);
+    }
+
+    /// The location to which the node has uploaded its timeline; empty if it has not, or if that is unknown.
+    public static Optional<String> lastLocation(StorageFiles files, Path directory) {
+        try {
+            return Optional.ofNullable(new ArchiveDirectory(files, directory).load())
+                    .filter(saved -> saved.progress().hasUploaded())
+                    .map(Saved::location);
+        } catch (IOException | RuntimeException _) {
+            return Optional.empty(); // the recorder reports it
         }
     }
 

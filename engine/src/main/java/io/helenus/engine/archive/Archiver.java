@@ -26,6 +26,7 @@ public final class Archiver {
     private final FileUploader fileUploader;
     private final BaseScheduler baseScheduler;
     private final Cleaner cleaner;
+    private final MissingKeyCheck keyCheck;
     private final LongAdder uploadedBytes = new LongAdder();
 
     // Each has its own thread, so that a large base delays no import, and neither delays the log.
@@ -47,6 +48,7 @@ public final class Archiver {
         fileUploader = new FileUploader(environment, uploadedBytes);
         baseScheduler = new BaseScheduler(options, environment, recorder, fileUploader);
         cleaner = new Cleaner(options, environment, recorder);
+        keyCheck = new MissingKeyCheck(environment.store(), recorder);
         log = new Worker("Archiving the commit log", logUploader, environment.executor());
         imports =
                 new Worker(
@@ -139,6 +141,7 @@ public final class Archiver {
         Timeline timeline = recorder.timeline();
         if (timeline != null && timeline.progress().hasUploaded()) {
             try {
+                keyCheck.runOnce(timeline);
                 baseScheduler.run(timeline, () -> !log.isFailing() && !isStopped);
             } finally {
                 cleaner.runIfDue(timeline);

@@ -9,6 +9,7 @@ import io.helenus.engine.archive.format.Catalog;
 import io.helenus.engine.archive.format.Head;
 import io.helenus.engine.archive.format.LogChunkWriter;
 import io.helenus.engine.archive.format.RegisterEntries;
+import io.helenus.engine.encryption.MissingKeyException;
 import io.helenus.engine.storage.ArrivalMarks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -105,8 +106,16 @@ final class LogUploader implements Worker.Task {
         if (progress.hasUploaded() && store.hasLost(timeline.id())) {
             return false;
         }
-        return timeline.uploadedCatalog() != null
-                || store.head(timeline.id()).map(Head::through).orElse(0L) <= progress.through();
+        try {
+            return timeline.uploadedCatalog() != null
+                    || store.head(timeline.id()).map(Head::through).orElse(0L)
+                            <= progress.through();
+        } catch (MissingKeyException e) {
+            if (e.isTemporary()) {
+                throw e;
+            }
+            return false; // the key was removed before this node could replace the head
+        }
     }
 
     private final class Round {

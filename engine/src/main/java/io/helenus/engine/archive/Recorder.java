@@ -4,6 +4,7 @@ import io.helenus.commitlog.CommitLog;
 import io.helenus.engine.archive.format.ArchiveEvent.Cleanup;
 import io.helenus.engine.archive.format.ArchiveEvent.Downtime;
 import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
+import io.helenus.engine.archive.format.ArchiveEvent.TableGap;
 import io.helenus.engine.archive.format.Catalog;
 import io.helenus.engine.archive.format.TimelineId;
 import io.helenus.engine.cluster.ClusterState;
@@ -181,6 +182,14 @@ final class Recorder implements UnloggedChanges {
             log.retainFrom(reader.progress().position());
             ArrivalMarks.release(log, reader.progress().position());
         }
+    }
+
+    /// Makes a table unrestorable from now until its next base, which becomes due.
+    void recordGap(Timeline owner, UUID table, String cause) {
+        LOG.warn(
+                "The archive of table {} has a gap until a new base is uploaded: {}", table, cause);
+        gaps.increment();
+        owner.record(time -> List.of(new TableGap(time, table, cause)));
     }
 
     /// Gives up the upload of a file set.

@@ -5,15 +5,30 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// Encrypts byte arrays in the format of an encrypted file, for objects that leave the node. Any thread.
 public final class EncryptedBytes {
+    /// How much of an object [#keyId] needs.
+    public static final int HEADER_BYTES = FileHeader.BYTES;
+
     private final FileCodec codec;
 
     /// @param random cryptographically strong and thread-safe
     public EncryptedBytes(Keyring keys, RandomGenerator random) {
         codec = new FileCodec(keys, random);
+    }
+
+    public Keyring keys() {
+        return codec.keys();
+    }
+
+    /// The id of the master key in the first bytes of an object; empty if it is not encrypted.
+    ///
+    /// @param name for error messages
+    public static Optional<String> keyId(byte[] start, String name) throws IOException {
+        return Optional.ofNullable(FileHeader.read(new MemoryFile(name, start)).keyId());
     }
 
     /// Whether there is a current key.

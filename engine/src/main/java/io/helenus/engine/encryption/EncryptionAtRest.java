@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -124,7 +125,10 @@ public final class EncryptionAtRest implements AutoCloseable {
     private MissingKeyException missing(String id, Path file) throws IOException {
         String source = index.read().get(id);
         return keys.missing(
-                source == null ? id : "%s (last read from %s)".formatted(id, source), file);
+                id,
+                source == null ? "" : " (last read from %s)".formatted(source),
+                file,
+                List.of());
     }
 
     /// The second step, before any file is written: records the keys in use, and deletes what an interrupted

@@ -80,6 +80,6 @@ final class KeyEnvelope {
 
     /// @return null if the wrapped key fails authentication
     @Nullable SecretKey open(Keyring keys, Path file) throws MissingKeyException {
-        return keys.require(keyId(), file).unwrap(Arrays.copyOfRange(bytes, WRAPPED_AT, CRC_AT));
+        return keys.unwrap(keyId(), Arrays.copyOfRange(bytes, WRAPPED_AT, CRC_AT), file);
     }
 }

@@ -31,7 +31,8 @@ public final class KeyUsage {
         METADATA,
         /// Snapshots and incremental backups.
         SNAPSHOTS,
-        /// `lost+found`, damaged hint files and segments, and other files that a node does not read by itself.
+        /// `lost+found`, damaged hint files and segments, the archive's pending uploads, and other files that a node
+        /// can start without.
         OTHER;
 
         boolean isReadByNode() {
@@ -65,6 +66,9 @@ public final class KeyUsage {
             usage.add(path, Area.METADATA);
         }
         usage.addTables(directories.tables(), 0, Area.TABLES);
+        for (Path upload : usage.list(directories.archiveLinks())) {
+            usage.list(upload).forEach(path -> usage.add(path, Area.OTHER));
+        }
         for (Path path : usage.list(directories.hints())) {
             String name = String.valueOf(path.getFileName());
             if (name.contains(".hints") || EncryptedStorageFiles.isCopy(path)) {

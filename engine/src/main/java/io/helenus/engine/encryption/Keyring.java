@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
 /// The master keys that a process has loaded. Immutable.
@@ -14,8 +15,14 @@ public final class Keyring {
     private final Map<String, MasterKey> keys;
     private final @Nullable MasterKey current;
     private final String advice;
+    private final @Nullable PeerKeys peers;
 
-    private Keyring(Map<String, MasterKey> keys, @Nullable MasterKey current, String advice) {
+    private Keyring(
+            Map<String, MasterKey> keys,
+            @Nullable MasterKey current,
+            String advice,
+            @Nullable PeerKeys peers) {
+        this.peers = peers;
         this.keys = keys;
         this.current = current;
         this.advice = advice;
@@ -30,7 +37,7 @@ public final class Keyring {
             source.load().forEach(key -> keys.putIfAbsent(key.id(), key));
         }
         MasterKey current = options.enabled() ? keys.values().iterator().next() : null;
-        return new Keyring(keys, current, advice);
+        return new Keyring(keys, current, advice, null);
     }
 
     /// These keys and more, which only decrypt.
@@ -42,7 +49,13 @@ public final class Keyring {
             MasterKey key = new MasterKey(bytes, source);
             all.putIfAbsent(key.id(), key);
         }
-        return new Keyring(all, current, advice);
+        return new Keyring(all, current, advice, peers);
+    }
+
+    /// These keys, and for reading those of other nodes. Only for objects of the store: a node's own files must not
+    /// depend on another node.
+    public Keyring withPeers(PeerKeys others) {
+        return new Keyring(keys, current, advice, others);
     }
 
     /// The key of new files; null if they are not encrypted.
@@ -61,20 +74,38 @@ public final class Keyring {
         return Objects.equals(id, current == null ? null : current.id());
     }
 
-    boolean has(String id) {
+    /// Whether this process has the key.
+    public boolean has(String id) {
         return keys.containsKey(id);
     }
 
-    MasterKey require(String id, Path file) throws MissingKeyException {
-        MasterKey key = keys.get(id);
-        if (key == null) {
-            throw missing(id, file);
-        }
-        return key;
+    /// Whether files with this key can be read now. May block.
+    public boolean canRead(String id) {
+        return has(id) || (peers != null && peers.find(id).response().hasRemaining());
     }
 
-    /// @param key its id, and what else is known of it
-    MissingKeyException missing(String key, Path file) {
+    @Nullable MasterKey find(String id) {
+        return keys.get(id);
+    }
+
+    /// The key of a file; null if it fails authentication. May block.
+    @Nullable SecretKey unwrap(String id, byte[] wrapped, Path file) throws MissingKeyException {
+        MasterKey key = keys.get(id);
+        if (key != null) {
+            return key.unwrap(wrapped);
+        } else if (peers == null) {
+            throw missing(id, "", file, List.of());
+        }
+        PeerKeys.Outcome outcome = peers.requestUnwrap(id, wrapped);
+        if (!outcome.response().hasRemaining()) {
+            throw missing(id, " (no live node has it)", file, outcome.unreachable());
+        }
+        return peers.open(outcome.response());
+    }
+
+    /// @param remark what else is known of the key
+    /// @param unreachable nodes that may have it
+    MissingKeyException missing(String id, String remark, Path file, List<String> unreachable) {
         String loaded =
                 keys.isEmpty()
                         ? "no key is configured"
@@ -88,6 +119,18 @@ public final class Keyring {
                                                         : "the configured keys are ",
                                                 ""));
         return new MissingKeyException(
-                "%s is encrypted with key %s, but %s. %s".formatted(file, key, loaded, advice));
+                "%s is encrypted with key %s%s, but %s. %s%s"
+                        .formatted(
+                                file,
+                                id,
+                                remark,
+                                loaded,
+                                advice,
+                                unreachable.isEmpty()
+                                        ? ""
+                                        : ", or start a node that may have it: "
+                                                + String.join(", ", unreachable)),
+                id,
+                !unreachable.isEmpty());
     }
 }

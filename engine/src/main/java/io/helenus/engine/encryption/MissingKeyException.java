@@ -6,7 +6,21 @@ import java.io.IOException;
 public final class MissingKeyException extends IOException {
     private static final long serialVersionUID = 1;
 
-    MissingKeyException(String message) {
+    private final String keyId;
+    private final boolean isTemporary;
+
+    MissingKeyException(String message, String keyId, boolean isTemporary) {
         super(message);
+        this.keyId = keyId;
+        this.isTemporary = isTemporary;
+    }
+
+    public String keyId() {
+        return keyId;
+    }
+
+    /// Whether a node that may have the key is down, so that a later attempt can succeed.
+    public boolean isTemporary() {
+        return isTemporary;
     }
 }

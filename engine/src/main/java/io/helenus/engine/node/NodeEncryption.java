@@ -2,13 +2,16 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.admin.EncryptionRoutes;
+import io.helenus.engine.archive.ArchiveDirectory;
 import io.helenus.engine.encryption.EncryptionAtRest;
 import io.helenus.engine.encryption.EncryptionOptions;
 import io.helenus.engine.encryption.NodeDirectories;
+import io.helenus.engine.node.backup.NodeLocation;
 import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /// Puts encryption at rest around a node's file systems.
 final class NodeEncryption {
@@ -41,14 +44,20 @@ final class NodeEncryption {
                 options.dataDirectory().resolve(NodeStorage.DIRECTORY),
                 OpenedNode.metadataDirectory(options),
                 options.commitLog().directory(),
-                options.dataDirectory().resolve(options.cluster().hints().directory()).normalize());
+                options.dataDirectory().resolve(options.cluster().hints().directory()).normalize(),
+                ArchiveDirectory.links(options.dataDirectory().resolve(ArchiveDirectory.NAME)));
     }
 
     static List<AdminRoute> routes(NodeFiles files, NodeOptions options, StorageEngine engine) {
         EncryptionAtRest installed = files.encryption();
+        NodeLocation location = files.location();
         return new EncryptionRoutes(
                         installed,
                         () -> create(files, options, EncryptionOptions.OFF).usage(),
+                        () ->
+                                location == null || installed == null
+                                        ? CompletableFuture.completedStage(List.of())
+                                        : location.storedKeyUses(),
                         engine,
                         options.operations().roomBytesMin(),
                         task -> NodeThreads.factory("helenus-reencrypt").newThread(task).start())

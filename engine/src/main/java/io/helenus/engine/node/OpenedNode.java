@@ -8,7 +8,9 @@ import io.helenus.engine.fairness.SchedulerEnvironment;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.fairness.SystemCpuLoad;
 import io.helenus.engine.metadatalog.MetadataFiles;
+import io.helenus.engine.metadatalog.MetadataLog;
 import io.helenus.engine.node.backup.NodeArchive;
+import io.helenus.engine.node.backup.NodeLocation;
 import io.helenus.engine.node.log.StorageLog;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.tables.NodeVirtualTables;
@@ -195,6 +197,11 @@ record OpenedNode(
         EncryptionAtRest encryption = files.encryption();
         KeyUsage keyUsage = encryption == null ? null : encryption.requireKeys();
         new DirectoryParts(options, files).requireComplete();
+        NodeLocation location = files.location();
+        if (location != null) {
+            Path log = metadataDirectory(options).resolve(MetadataLog.NAME);
+            location.start(files.storage(), !files.storage().exists(log));
+        }
         if (encryption != null && keyUsage != null) {
             parts.add("encryption", encryption).begin(keyUsage);
         }

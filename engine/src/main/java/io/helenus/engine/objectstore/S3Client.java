@@ -87,6 +87,18 @@ final class S3Client implements AutoCloseable {
         }
     }
 
+    /// Waits, unless the store is closed or the thread is interrupted.
+    void pause(Duration time) throws ObjectStoreException {
+        try {
+            if (closed.await(time.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new ObjectStoreException("the store is closed");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ObjectStoreException("interrupted", e);
+        }
+    }
+
     private ObjectStoreException failure(String verb, String key, String reason, Exception cause) {
         return new ObjectStoreException(
                 "Cannot %s %s: %s".formatted(verb, bucket.describe(key), reason), cause);

@@ -19,15 +19,24 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// An [ObjectStore] in a bucket of an S3-compatible service. It sends plain requests with a signed payload, and
 /// none of the trailing checksums that only some services know.
 public final class S3Store implements ObjectStore {
+    private static final Logger LOG = LoggerFactory.getLogger(S3Store.class);
+    private static final int PRECONDITION_FAILED = 412;
+    private static final int NOT_IMPLEMENTED = 501;
+
     private final StoreLocation.Bucket bucket;
     private final S3Client client;
+    private final LongSupplier random;
+    private volatile @Nullable Boolean conditionalWrites; // null until it has been probed
 
     /// @param clock for signatures, which a store refuses if they are 15 minutes off
-    /// @param random thread-safe; spreads retries
+    /// @param random thread-safe; spreads retries, and names probes and claims
     public S3Store(
             StoreLocation.Bucket bucket,
             AwsEnvironment environment,
@@ -35,6 +44,7 @@ public final class S3Store implements ObjectStore {
             InstantSource clock,
             LongSupplier random) {
         this.bucket = bucket;
+        this.random = random;
         this.client = new S3Client(bucket, environment, retries, clock, random);
     }
 
@@ -50,17 +60,52 @@ public final class S3Store implements ObjectStore {
 
     @Override
     public boolean putIfAbsent(String key, byte[] content) throws IOException {
-        S3Request request =
-                request(HttpMethod.PUT, key).withHeader("If-None-Match", "*").withBody(content);
-        int status =
-                client.call(
-                        "write",
-                        key,
-                        request,
-                        response ->
-                                (response.statusCode() == 412 ? response : successful(response))
-                                        .statusCode());
-        return status != 412 || ObjectContent.isStored(this, key, content);
+        // Also spares the probe, and protects an object if a proxy begins to drop the header.
+        if (find(key).isPresent()) {
+            return ObjectContent.isStored(this, key, content);
+        } else if (!hasConditionalWrites()) {
+            return new ClaimedWrites(this, client::pause, random).putIfAbsent(key, content);
+        }
+        return putConditionally(key, content, PRECONDITION_FAILED) != PRECONDITION_FAILED
+                || ObjectContent.isStored(this, key, content);
+    }
+
+    /// @param accepted the statuses besides success that are no error
+    /// @return the status
+    private int putConditionally(String key, byte[] content, Integer... accepted)
+            throws IOException {
+        return client.call(
+                "write",
+                key,
+                request(HttpMethod.PUT, key).withHeader("If-None-Match", "*").withBody(content),
+                response ->
+                        List.of(accepted).contains(response.statusCode())
+                                ? response.statusCode()
+                                : successful(response).statusCode());
+    }
+
+    /// Tries once to replace an object with a conditional write. Some services ignore the condition and report success.
+    private boolean hasConditionalWrites() throws IOException {
+        Boolean known = conditionalWrites;
+        if (known == null) {
+            String probe = "probes/%016x".formatted(random.getAsLong());
+            put(probe, new byte[] {1});
+            try {
+                known =
+                        putConditionally(
+                                        probe, new byte[] {2}, PRECONDITION_FAILED, NOT_IMPLEMENTED)
+                                == PRECONDITION_FAILED;
+            } finally {
+                delete(probe);
+            }
+            if (!known) {
+                LOG.info(
+                        "{} does not support If-None-Match on writes; using claim objects instead",
+                        bucket);
+            }
+            conditionalWrites = known;
+        }
+        return known;
     }
 
     @Override

@@ -255,6 +255,8 @@ class ArchiveTest {
         stop();
         Files.move(store(), directory.resolve("lost"));
         Files.createDirectory(store());
+        Files.copy(
+                directory.resolve("lost/.helenus-location"), store().resolve(".helenus-location"));
         var _ = tick();
         start("data");
         archiveNow();

@@ -426,6 +426,18 @@ abstract class ModuleDirections {
                         "engine.schemaservice",
                         "engine.storage"),
                 Layer.of(
+                        "engine.location",
+                        "gossip",
+                        "sstable",
+                        "engine.archive",
+                        "engine.backup",
+                        "engine.cluster",
+                        "engine.encryption",
+                        "engine.json",
+                        "engine.messaging",
+                        "engine.objectstore",
+                        "engine.storage.files"),
+                Layer.of(
                         "engine.backup",
                         "gossip",
                         "sstable",

@@ -12,7 +12,9 @@ final class EncryptionCommands {
     /// `encryptionstatus`
     @Command(
             name = "encryptionstatus",
-            description = "Show how many files each encryption key has, snapshots included.")
+            description =
+                    "Show what needs each encryption key: files, snapshots, backups, the archive and cold"
+                            + " objects.")
     static final class Status extends NodeAction {
         @Override
         Json.Members ask(AdminClient node) throws AdminFailure {
@@ -43,11 +45,13 @@ final class EncryptionCommands {
                 row(table, "none", "plain", plain);
             }
             table.print(out);
-            for (Json.Members key : keys) {
-                if (key.text("state").equals("previous") && key.whole("files") == 0) {
-                    out.println(
-                            "Key %s is no longer needed on this node".formatted(key.text("id")));
-                }
+            keys.stream()
+                    .filter(key -> !key.text("state").equals("current"))
+                    .forEach(key -> printNeed(key, out));
+            if (!answer.text("location_error").isEmpty()) {
+                out.println(
+                        "Cannot determine the keys in backup_location: "
+                                + answer.text("location_error"));
             }
             answer.texts("unreadable")
                     .forEach(path -> out.println("Cannot determine the key of " + path));
@@ -57,6 +61,39 @@ final class EncryptionCommands {
             } else if (outdated > 0) {
                 out.println("Run 'nodetool reencrypt' to rewrite %d files".formatted(outdated));
             }
+        }
+
+        private static void printNeed(Json.Members key, PrintWriter out) {
+            String id = key.text("id");
+            switch (key.text("needed")) {
+                case "no" -> out.println("Key %s is no longer needed on this node".formatted(id));
+                case "yes" -> {
+                    out.println("Key %s is needed by:".formatted(id));
+                    if (key.whole("files") > 0) {
+                        out.println(
+                                "  %d files on this node, until they are rewritten"
+                                        .formatted(key.whole("files")));
+                    }
+                    key.objects("needed_by").forEach(use -> out.println("  " + describe(use)));
+                }
+                // An earlier release does not examine backup_location.
+                default ->
+                        out.println("Whether key %s is needed is unknown; keep it".formatted(id));
+            }
+        }
+
+        private static String describe(Json.Members use) {
+            String name = use.text("name");
+            String until =
+                    use.text("until").isEmpty() ? "it is deleted" : "about " + use.text("until");
+            return switch (use.text("kind")) {
+                case "backup" -> "backup '%s', until %s".formatted(name, until);
+                case "archive" -> "the archive in archive/%s, until %s".formatted(name, until);
+                case "cold" ->
+                        "%d cold objects of node %s, until it has re-encrypted and released them"
+                                .formatted(use.whole("objects"), name);
+                default -> "the objects of references/%s, until %s".formatted(name, until);
+            };
         }
 
         private static void row(TextTable table, String id, String state, Json.Members counts) {

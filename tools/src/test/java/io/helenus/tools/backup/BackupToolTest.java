@@ -351,8 +351,7 @@ final class BackupToolTest {
     void mistakesAreNamed() throws IOException {
         assertThat(BackupNode.tool(2, "verify --name ../x")).contains("Invalid backup name '../x'");
         assertThat(BackupNode.tool(2, "list --from /tmp")).contains("file:///path");
-        assertThat(BackupNode.tool(1, "delete --name x" + from()))
-                .contains("There is no backup 'x'");
+        assertThat(BackupNode.tool(1, "delete --name x" + from())).contains("is missing or empty");
         assertThat(start().run(1, "create")).contains("The node has no backup_location");
         assertThatThrownBy(() -> start("backup_interval=1d"))
                 .hasMessageContaining("backup_interval is set, but backup_location is not");

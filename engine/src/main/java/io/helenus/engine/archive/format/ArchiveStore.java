@@ -15,13 +15,16 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the objects below `archive/`. Any thread; every method blocks.
 public final class ArchiveStore {
-    private static final String HEAD = "head";
+    static final String HEAD = "head";
     private static final String CATALOG = "catalog";
     private static final String PROBE = "probe";
     private static final String LOG = "log/";
+    private static final String STARTS = "starts/";
+    private static final Pattern POSITION = Pattern.compile("[0-7][0-9a-f]{15}");
     private static final Pattern CHUNK = Pattern.compile("([0-7][0-9a-f]{15})-([0-9]{1,18})");
     private static final Pattern ID =
             Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
@@ -31,10 +34,52 @@ public final class ArchiveStore {
 
     private final ObjectStore store;
     private final EncryptedBytes encryption;
+    private final ArchiveKeys keys;
+
+    /// The last timeline in which this process has recorded its start.
+    private volatile @Nullable TimelineId started;
 
     public ArchiveStore(ObjectStore store, EncryptedBytes encryption) {
         this.store = store;
         this.encryption = encryption;
+        keys = new ArchiveKeys(this, store);
+    }
+
+    public EncryptedBytes encryption() {
+        return encryption;
+    }
+
+    public ArchiveKeys keys() {
+        return keys;
+    }
+
+    /// What this process can decrypt of a timeline now, with the help of other nodes.
+    public ReadableCatalog readable(Head head, Catalog catalog) throws IOException {
+        return ReadableCatalog.of(keys, head, catalog, encryption.keys()::canRead);
+    }
+
+    /// Whether an object is a log chunk, or only marks a position among the chunks.
+    public static boolean isLogObject(TimelineId timeline, String key) {
+        return key.startsWith(timeline.prefix() + LOG)
+                || key.startsWith(timeline.prefix() + STARTS);
+    }
+
+    /// The positions at which the key of the log chunks may change, ascending.
+    List<Long> starts(TimelineId timeline) throws IOException {
+        String folder = timeline.prefix() + STARTS;
+        return store.list(folder).stream()
+                .map(object -> object.key().substring(folder.length()))
+                .filter(POSITION.asMatchPredicate())
+                .map(name -> Long.parseLong(name, 16))
+                .toList();
+    }
+
+    private void recordStart(TimelineId timeline, long position) throws IOException {
+        if (!timeline.equals(started) && !encryption.keys().all().isEmpty()) {
+            String key = timeline.prefix() + STARTS + "%016x".formatted(position);
+            int _ = put(key, Envelope.wrap(new byte[0]));
+            started = timeline;
+        }
     }
 
     public String location() {
@@ -126,6 +171,7 @@ public final class ArchiveStore {
     }
 
     public void put(TimelineId timeline, Head head) throws IOException {
+        recordStart(timeline, head.logEnd());
         int _ = put(timeline.prefix() + HEAD, Envelope.wrap(head.encode()));
     }
 
@@ -138,6 +184,7 @@ public final class ArchiveStore {
     /// @param to the position where the next chunk begins
     /// @return the size of the object
     public int put(TimelineId timeline, LogChunkWriter chunk, long to) throws IOException {
+        recordStart(timeline, chunk.name().from());
         return put(key(timeline, chunk.name()), chunk.finish(to));
     }
 

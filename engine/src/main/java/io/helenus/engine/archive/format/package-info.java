@@ -6,6 +6,11 @@
 /// | `head` | how far the timeline reaches; replaced by every upload round |
 /// | `catalog` | its events; replaced when they change |
 /// | `log/<position>-<arrival>` | a log chunk: where it begins (16 hexadecimal digits), and its first arrival time |
+/// | `starts/<position>` | an empty envelope: a process with encryption keys uploaded the chunks from here on |
+///
+/// The key of the chunks changes only at a start, so `ArchiveKeys` reads the headers of the chunks around each start and
+/// bisects between them. Earlier releases wrote no starts; their chunks are sampled. `ReadableCatalog` turns whatever
+/// needs a missing key into gaps.
 ///
 /// SSTables are the objects of [io.helenus.engine.backup.objects]. Each file set keeps its own with the reference
 /// `archive/<cluster id>/<host id>/<timeline id>/<file set id>`.

@@ -4,6 +4,7 @@ import io.helenus.engine.archive.format.ArchiveEvent.Definition;
 import io.helenus.engine.archive.format.ArchiveStore;
 import io.helenus.engine.archive.format.Catalog;
 import io.helenus.engine.archive.format.Head;
+import io.helenus.engine.archive.format.ReadableCatalog;
 import io.helenus.engine.archive.format.TimelineId;
 import io.helenus.engine.objectstore.ObjectNotFoundException;
 import io.helenus.engine.objectstore.ObjectStoreException;
@@ -193,6 +194,7 @@ public final class ArchiveReader {
     ///     the others
     private List<ClusterHistory> clusters(List<String> unreadable) throws IOException {
         Map<TimelineId, Catalog> read = new LinkedHashMap<>();
+        Map<TimelineId, Catalog> stored = new LinkedHashMap<>();
         List<ClusterHistory> found = new ArrayList<>();
         for (UUID cluster : store.clusters()) {
             Map<TimelineId, Head> heads = new LinkedHashMap<>();
@@ -200,7 +202,9 @@ public final class ArchiveReader {
                 try {
                     Head head = store.head(id).orElse(null);
                     if (head != null) {
-                        read.put(id, catalog(id, head));
+                        Catalog catalog = catalog(id, head);
+                        stored.put(id, catalog);
+                        read.put(id, readable(head, catalog, unreadable));
                         heads.put(id, head);
                     }
                 } catch (IOException e) {
@@ -219,8 +223,19 @@ public final class ArchiveReader {
                 found.add(new ClusterHistory(cluster, timelines));
             }
         }
-        catalogs = read;
+        catalogs = stored;
         return found;
+    }
+
+    private Catalog readable(Head head, Catalog catalog, List<String> unreadable)
+            throws IOException {
+        ReadableCatalog readable = store.readable(head, catalog);
+        for (String keyId : readable.missingKeys()) {
+            unreadable.add(
+                    "Parts of the archive of node %s cannot be read: %s. Add it to previous_key_files on any node"
+                            .formatted(catalog.timeline().host(), ReadableCatalog.cause(keyId)));
+        }
+        return readable.catalog();
     }
 
     private Catalog catalog(TimelineId id, Head head) throws IOException {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param droppedAt null if the archive knows of no drop
 /// @param keyspaceDropped whether its keyspace was dropped with it or later, even if that exists again
 /// @param windows oldest first
-/// @param gaps those between the windows
+/// @param gaps those between the windows, and after the last if a recorded gap has ended it
 public record ArchivedTable(
         UUID cluster,
         UUID id,

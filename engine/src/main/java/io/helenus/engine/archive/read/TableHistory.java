@@ -147,6 +147,9 @@ final class TableHistory {
         for (int i = 1; i < windows.size(); i++) {
             gaps.add(gap(windows.get(i - 1).to(), windows.get(i).from()));
         }
+        if (!windows.isEmpty() && beginsGap(windows.getLast().to().toEpochMilli() + 1)) {
+            gaps.add(gap(windows.getLast().to(), Instant.ofEpochMilli(Long.MAX_VALUE)));
+        }
         List<TableDrop> drops = drops().filter(drop -> drop.epoch() > definition.epoch()).toList();
         long dropEpoch = drops.stream().mapToLong(TableDrop::epoch).min().orElse(Long.MAX_VALUE);
         Optional<Long> droppedAt =
@@ -161,6 +164,11 @@ final class TableHistory {
                 droppedAt.filter(this::isKeyspaceDroppedSince).isPresent(),
                 windows,
                 gaps);
+    }
+
+    private boolean beginsGap(long moment) {
+        return events(ArchiveEvent.TableGap.class)
+                .anyMatch(gap -> gap.table().equals(key.id()) && gap.time() == moment);
     }
 
     private Definition lastDefinitionBefore(long epoch) {

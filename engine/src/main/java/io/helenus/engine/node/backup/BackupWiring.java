@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,12 @@ public final class BackupWiring implements AutoCloseable {
     private final Timer timer;
     private volatile boolean isClosed;
 
-    private record Wired(BackupService service, Settings settings, ExecutorService workers) {}
+    private record Wired(
+            BackupService service,
+            Settings settings,
+            ExecutorService workers,
+            LocationMonitor monitor,
+            Consumer<Messenger> peers) {}
 
     /// @param location null without `backup_location`
     /// @param archive null if the node does not archive
@@ -66,17 +72,25 @@ public final class BackupWiring implements AutoCloseable {
                         storage::wallMicros,
                         NodeLocation::sleep,
                         UUID::randomUUID);
-        wired = new Wired(new BackupService(environment), settings, workers);
+        location.peers().attach(cluster);
+        wired =
+                new Wired(
+                        new BackupService(environment),
+                        settings,
+                        workers,
+                        new LocationMonitor(location, cluster, workers, timer),
+                        messages -> location.peers().connect(messages, isUp, workers));
     }
 
     static Throttle newThrottle(NodeLocation location, Timer timer) {
         return new Throttle(location.settings().backupBytesPerSecond(), System::nanoTime, timer);
     }
 
-    /// Registers the verb.
+    /// Registers the verbs.
     public void connect(Messenger messages) {
         if (wired != null) {
             wired.service().connect(messages);
+            wired.peers().accept(messages);
         }
     }
 
@@ -90,6 +104,8 @@ public final class BackupWiring implements AutoCloseable {
             return;
         }
         metrics.register(wired.service());
+        metrics.register(wired.monitor()::collect);
+        wired.monitor().start();
         Settings settings = wired.settings();
         if (settings.backupInterval().isPositive()) {
             repeat(wired.service().schedule(settings.backupInterval(), settings.backupRetention()));

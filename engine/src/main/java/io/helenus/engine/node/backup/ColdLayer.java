@@ -8,6 +8,7 @@ import io.helenus.engine.cold.files.ColdFiles;
 import io.helenus.engine.cold.files.ReaderThreads;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.fairness.ReadSlot;
+import io.helenus.engine.location.LocationRecord;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
 import io.helenus.engine.node.NodeThreads;
 import io.helenus.engine.objectstore.ObjectStore;
@@ -51,7 +52,12 @@ public final class ColdLayer implements AutoCloseable {
         Path directory = settings.dataDirectory().resolve(ObjectReferences.DIRECTORY);
         cache = new ChunkCache(inTurns, directory.resolve("cache"), settings.coldCacheBytes());
         StoreLocation location = settings.backupLocation().orElse(null);
-        store = location == null ? null : ObjectStores.open(location, RetryPolicy.INTERACTIVE);
+        LocationRecord markers = new LocationRecord(disk, settings.dataDirectory());
+        store =
+                location == null
+                        ? null
+                        : ObjectStores.open(
+                                location, RetryPolicy.INTERACTIVE, markers::readerGuard);
         // A coordinator whose own read fails asks the replicas: both waits fit in the request's
         // timeout, so the client gets the cause.
         Waits waits = new Waits(readTimeout.toNanos() * 2 / 5);

@@ -53,7 +53,8 @@ public final class NodeArchive implements AutoCloseable {
                 Executors.newCachedThreadPool(
                         NodeThreads.factory("helenus-archive")); // at most one for each worker
         throttle = BackupWiring.newThrottle(location, timer);
-        ArchiveStore store = new ArchiveStore(location.store(), location.encryption());
+        location.peers().attach(cluster);
+        ArchiveStore store = location.archive();
         environment =
                 new ArchiveEnvironment(
                         store,
@@ -72,7 +73,7 @@ public final class NodeArchive implements AutoCloseable {
                                 store,
                                 location.objects(),
                                 location.rawFiles(),
-                                storage.files(),
+                                location.downloadFiles(),
                                 storage.blockCache()),
                         () -> cluster.state().clusterId());
         cluster.addListener((_, after) -> {

@@ -9,6 +9,7 @@ import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.node.backup.NodeLocation;
 import io.helenus.engine.node.backup.ObjectStores;
+import io.helenus.engine.objectstore.LocationMarker;
 import io.helenus.engine.objectstore.RetryPolicy;
 import io.helenus.engine.objectstore.StoreLocation;
 import io.helenus.engine.storage.files.ForwardingFiles;
@@ -76,7 +77,8 @@ final class ColdFilesTest {
         ContentHash hash = new ContentHash();
         hash.update(content, 0, content.length);
         object = hash.finish();
-        Path store = Files.createDirectory(directory.resolve("store"));
+        Path store = directory.resolve("store");
+        var _ = new LocationMarker(new StoreLocation.Directory(store)).create("test");
         objects =
                 NodeLocation.objectsIn(
                         ObjectStores.open(

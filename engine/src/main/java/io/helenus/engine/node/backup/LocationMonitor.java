@@ -1,0 +1,124 @@
+package io.helenus.engine.node.backup;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.location.LocationGuard;
+import io.helenus.engine.location.MissingArchiveKeys;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.metrics.registry.MetricSnapshot;
+import java.io.IOException;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks periodically that the location is mounted and that the cluster has the keys of its archive, and reports both
+/// in the log and as metrics. One check runs at a time.
+final class LocationMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(LocationMonitor.class);
+
+    /// A search for keys reads the heads of all nodes, so only every Nth check makes one.
+    private static final int CHECKS_PER_KEY_SEARCH = 6;
+
+    private final NodeLocation location;
+    private final ClusterMetadata cluster;
+    private final Executor workers;
+    private final Timer timer;
+    private final MissingArchiveKeys search;
+    private volatile boolean isAvailable = true;
+    private volatile Set<String> missingKeys = Set.of();
+    private volatile boolean hasSearched;
+
+    /// @param workers their shutdown ends the checks
+    LocationMonitor(NodeLocation location, ClusterMetadata cluster, Executor workers, Timer timer) {
+        this.location = location;
+        this.cluster = cluster;
+        this.workers = workers;
+        this.timer = timer;
+        search = new MissingArchiveKeys(location.archive());
+    }
+
+    void start() {
+        submit(0);
+    }
+
+    private void submit(long number) {
+        try {
+            workers.execute(() -> check(number));
+        } catch (RejectedExecutionException _) {
+            // The node is stopping.
+        }
+    }
+
+    private void check(long number) {
+        try {
+            ClusterState state = cluster.current();
+            if (state != null) {
+                checkMarker();
+                // Not at once: a node that has just started considers the others down.
+                if (isAvailable && number % CHECKS_PER_KEY_SEARCH == 1) {
+                    searchKeys(state);
+                }
+            }
+        } finally {
+            if (!Thread.currentThread().isInterrupted()) {
+                timer.after(
+                        location.settings().archive().uploadInterval().toNanos(),
+                        () -> submit(number + 1));
+            }
+        }
+    }
+
+    private void checkMarker() {
+        LocationGuard guard = location.guard();
+        try {
+            if (guard != null) {
+                guard.require();
+            }
+            if (!isAvailable) {
+                LOG.info("The location {} is available again", location.store().location());
+            }
+            isAvailable = true;
+        } catch (IOException e) {
+            if (isAvailable && !Thread.currentThread().isInterrupted()) {
+                LOG.error("Backups, the archive and cold storage are stopped: {}", e.getMessage());
+            }
+            isAvailable = false;
+        }
+    }
+
+    /// A node without keys searches only until it has found nothing, so an unencrypted cluster pays once.
+    private void searchKeys(ClusterState state) {
+        if (!location.settings().archive().retention().isPositive()
+                || (hasSearched && missingKeys.isEmpty() && location.keys().all().isEmpty())) {
+            return;
+        }
+        try {
+            Set<String> found = search.find(state.clusterId());
+            if (!missingKeys.containsAll(found)) {
+                LOG.warn(
+                        "Parts of the archive cannot be restored: no live node has the encryption keys {}. Start"
+                                + " the node that has them, or add them to previous_key_files on any node",
+                        found);
+            }
+            missingKeys = found;
+            hasSearched = true;
+        } catch (IOException e) {
+            LOG.debug("Cannot search the archive for missing keys: {}", e.getMessage());
+        }
+    }
+
+    void collect(MetricSnapshot out) {
+        if (location.guard() != null) {
+            out.gauge(
+                            "helenus_backup_location_mounted",
+                            "1 if the directory of backup_location has the expected marker, else 0.")
+                    .add(isAvailable ? 1 : 0);
+        }
+        out.gauge(
+                        "helenus_archive_missing_keys",
+                        "Encryption keys that the cluster's archive needs and no live node has.")
+                .add(missingKeys.size());
+    }
+}
