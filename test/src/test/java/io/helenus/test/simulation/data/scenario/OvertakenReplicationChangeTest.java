@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.messaging.Verb;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.BatchClients;
 import io.helenus.test.simulation.data.DataCluster;
@@ -77,8 +78,11 @@ final class OvertakenReplicationChangeTest {
         script.insert(single, LOCAL_QUORUM, ROWS);
         cluster.setLostWrites(0);
 
+        cluster.setLostRequests(Verb.FETCH_KEYSPACE); // the change is slower than a decommission
         alter(0, 2);
         process(single).leave(single.hostId());
+        cluster.simulation.runFor(10 * SECOND);
+        cluster.setLostRequests(null);
 
         assertNoRowIsLostWhen(() -> !isRegistered(single));
     }
