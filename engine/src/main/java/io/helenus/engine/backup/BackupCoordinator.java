@@ -83,12 +83,20 @@ final class BackupCoordinator {
                         .sorted(Comparator.comparing(ClusterNode::endpoint))
                         .map(node -> new Participant(environment, node))
                         .toList();
-        Json.Members request = attempt.toJson().put("epoch", state.epoch());
+        Phase allowed = hasPhases(state) ? Phase.FLUSH : null;
         long pauseMillis = POLL_MILLIS_FIRST;
         for (List<Participant> open = running(); !open.isEmpty(); open = running()) {
+            Json.Members request = attempt.toJson().put("epoch", state.epoch());
+            if (allowed != null) {
+                if (haveCompleted(open, allowed)) {
+                    allowed = allowed.next();
+                    pauseMillis = POLL_MILLIS_FIRST;
+                }
+                request = request.put("phase", allowed.ordinal());
+            }
             for (Participant participant : open) {
                 if (environment.isSelf(participant.node())) {
-                    participant.update(local.startOrPoll(attempt, state.epoch()));
+                    participant.update(local.startOrPoll(attempt, state.epoch(), allowed));
                 } else {
                     participant.poll(messages, request);
                 }
@@ -96,6 +104,16 @@ final class BackupCoordinator {
             environment.sleeper().sleep(Duration.ofMillis(pauseMillis));
             pauseMillis = Math.min(POLL_MILLIS_MAX, pauseMillis + pauseMillis / 4);
         }
+    }
+
+    private static boolean hasPhases(ClusterState state) {
+        return state.featureLevel() >= FeatureLevel.SIX
+                && PinnedTables.tablesOf(state).stream()
+                        .anyMatch(table -> table.options().isTransactional());
+    }
+
+    private static boolean haveCompleted(List<Participant> nodes, Phase phase) {
+        return nodes.stream().allMatch(node -> node.progress().phase().compareTo(phase) >= 0);
     }
 
     private List<Participant> running() {

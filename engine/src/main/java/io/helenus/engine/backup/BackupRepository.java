@@ -1,8 +1,10 @@
 package io.helenus.engine.backup;
 
+import io.helenus.engine.backup.objects.ContentHash;
 import io.helenus.engine.backup.objects.DamagedObjectException;
 import io.helenus.engine.backup.objects.JsonDocuments;
 import io.helenus.engine.backup.objects.SSTableObjects;
+import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.cluster.ClusterCodec;
 import io.helenus.engine.cluster.ClusterFormatException;
 import io.helenus.engine.cluster.ClusterState;
@@ -33,6 +35,7 @@ public final class BackupRepository {
     private static final String MANIFEST = "/backup.json";
     private static final String NODE_MANIFEST = "/node.json";
     private static final String NODE_STATE = "/state.json";
+    private static final String NODE_COMMITS = "/commits";
 
     private final SSTableObjects objects;
     private final ObjectStore store;
@@ -156,6 +159,32 @@ public final class BackupRepository {
                 folder + NODE_STATE,
                 Json.object().put("cluster_state", Base64.getEncoder().encodeToString(state)));
         JsonDocuments.write(store, folder + NODE_MANIFEST, manifest.toJson());
+    }
+
+    /// @param recording encrypted if the node is
+    /// @return its size and hash, for the node's manifest
+    StoredObject writeCommits(Attempt attempt, UUID hostId, byte[] recording) throws IOException {
+        store.put(MANIFESTS + attempt.path(hostId) + NODE_COMMITS, recording);
+        return hash(recording);
+    }
+
+    /// The transaction commits that a node has recorded, as they are stored.
+    ///
+    /// @param expected from the node's manifest
+    public byte[] storedCommits(Attempt attempt, UUID hostId, StoredObject expected)
+            throws IOException {
+        String key = MANIFESTS + attempt.path(hostId) + NODE_COMMITS;
+        byte[] recording = store.get(key);
+        if (!hash(recording).equals(expected)) {
+            throw new DamagedObjectException(store, key, "its SHA-256 is not that in the manifest");
+        }
+        return recording;
+    }
+
+    private static StoredObject hash(byte[] content) {
+        ContentHash hash = new ContentHash();
+        hash.update(content, 0, content.length);
+        return hash.finish();
     }
 
     public NodeManifest nodeManifest(Attempt attempt, UUID hostId) throws IOException {

@@ -75,6 +75,10 @@ public final class BackupVerifier {
                     "Node %s: references/%s is missing, so garbage collection may delete its SSTables"
                             .formatted(node.address(), reference));
         }
+        StoredObject commits = manifest.commits();
+        if (commits != null) {
+            var _ = repository.storedCommits(attempt, node.hostId(), commits);
+        }
     }
 
     private void verify(StoredObject object, boolean isQuick, TransferListener listener)

@@ -1,16 +1,21 @@
 package io.helenus.engine.backup;
 
+import io.helenus.engine.archive.format.RegisterEntries;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.cluster.ClusterCodec;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +26,11 @@ final class NodeBackup implements Runnable, TransferListener {
 
     /// How often a transfer checks that its backup has not been deleted.
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// A node that waits for the next phase fails when its coordinator has been silent this long.
+    private static final long SILENCE_SECONDS = 120;
+
+    private static final Duration PHASE_POLL = Duration.ofMillis(5);
 
     private static final long STEP_BYTES = 4 << 10;
 
@@ -35,6 +45,9 @@ final class NodeBackup implements Runnable, TransferListener {
     private volatile NodeProgress.State state = NodeProgress.State.RUNNING;
     private volatile String error = "";
     private volatile boolean isSuperseded;
+    private volatile Phase completed = Phase.NONE;
+    private volatile @Nullable Phase allowed;
+    private volatile long allowedNanos;
     private long checkedNanos;
 
     NodeBackup(BackupEnvironment environment, BackupMetrics metrics, Attempt attempt, long epoch) {
@@ -51,11 +64,18 @@ final class NodeBackup implements Runnable, TransferListener {
     NodeProgress progress() {
         return new NodeProgress(
                 state,
+                completed,
                 error,
                 totalBytes,
                 hashedBytes.get(),
                 uploadedBytes.get(),
                 reusedBytes.get());
+    }
+
+    /// @param phase the last one that it may run; null if the backup has no phases
+    void allow(@Nullable Phase phase) {
+        allowedNanos = environment.nanoTime().getAsLong();
+        allowed = phase;
     }
 
     /// Makes it fail soon, because another attempt of the same backup has started.
@@ -96,7 +116,8 @@ final class NodeBackup implements Runnable, TransferListener {
         checkedNanos = environment.nanoTime().getAsLong();
         UUID hostId = environment.cluster().hostId();
         try (PinnedTables pinned = new PinnedTables(environment.cluster(), environment.storage())) {
-            ClusterState cluster = pinned.pin(epoch);
+            Cut cut = allowed == null ? new Cut(pinned.pin(epoch), null) : pinInPhases(pinned);
+            ClusterState cluster = cut.cluster();
             List<SSTable> sstables = pinned.sstables();
             totalBytes = sstables.stream().mapToLong(sstable -> sstable.file().bytes()).sum();
             List<StoredObject> objects =
@@ -106,7 +127,7 @@ final class NodeBackup implements Runnable, TransferListener {
             repository.writeNode(
                     attempt,
                     hostId,
-                    pinned.manifest(cluster.epoch(), objects),
+                    pinned.manifest(cluster.epoch(), objects, cut.commits()),
                     environment.encryption().encrypt(ClusterCodec.encode(cluster)));
             LOG.info(
                     "Backup {}: this node has stored {} SSTables ({} bytes uploaded, {} reused)",
@@ -114,6 +135,53 @@ final class NodeBackup implements Runnable, TransferListener {
                     sstables.size(),
                     uploadedBytes,
                     reusedBytes);
+        }
+    }
+
+    /// @param commits null if none were recorded
+    private record Cut(ClusterState cluster, @Nullable StoredObject commits) {}
+
+    private Cut pinInPhases(PinnedTables pinned) throws IOException {
+        pinned.flush(PinnedTables.tablesOf(environment.cluster().state()));
+        complete(Phase.FLUSH);
+        ClusterState cluster;
+        byte[] commits;
+        try (CommitRecorder recorder = new CommitRecorder(environment.storage())) {
+            TableStore paxos = environment.storage().table(RegisterEntries.TABLE);
+            if (paxos != null) {
+                // The flush waits for the commits that had passed the recorder but were not
+                // applied.
+                PinnedTables.await(paxos.flush(), "Flushing " + paxos);
+                recorder.addHeldRegisters(paxos);
+            }
+            complete(Phase.RECORD);
+            cluster = pinned.pin(epoch);
+            complete(Phase.PIN);
+            recorder.cut();
+            complete(Phase.CUT);
+            commits = recorder.finish();
+        }
+        return new Cut(
+                cluster,
+                environment
+                        .repository()
+                        .writeCommits(
+                                attempt,
+                                environment.cluster().hostId(),
+                                environment.encryption().encrypt(commits)));
+    }
+
+    /// Returns when all nodes have completed the phase.
+    private void complete(Phase phase) throws IOException {
+        completed = phase;
+        while (Objects.requireNonNull(allowed).compareTo(phase) <= 0) {
+            requireWanted();
+            long silentNanos = environment.nanoTime().getAsLong() - allowedNanos;
+            if (TimeUnit.NANOSECONDS.toSeconds(silentNanos) >= SILENCE_SECONDS) {
+                throw new BackupException(
+                        "its coordinator has been silent for %d s".formatted(SILENCE_SECONDS));
+            }
+            environment.sleeper().sleep(PHASE_POLL);
         }
     }
 

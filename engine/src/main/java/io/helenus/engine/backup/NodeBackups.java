@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
 
 /// This node's parts of the attempts that coordinators have requested. Any thread; never blocks.
 final class NodeBackups {
@@ -34,7 +35,8 @@ final class NodeBackups {
                 (from, message) -> {
                     Json.Members request = decode(message.payload());
                     NodeProgress progress =
-                            startOrPoll(Attempt.of(request), request.whole("epoch"));
+                            startOrPoll(
+                                    Attempt.of(request), request.whole("epoch"), Phase.of(request));
                     messages.respond(from, message, encode(progress.toJson()));
                 });
     }
@@ -48,10 +50,15 @@ final class NodeBackups {
     }
 
     /// @param epoch that the node applies before it flushes
-    synchronized NodeProgress startOrPoll(Attempt attempt, long epoch) {
+    /// @param allowed the last phase that the node may run; null if the backup has no phases
+    synchronized NodeProgress startOrPoll(Attempt attempt, long epoch, @Nullable Phase allowed) {
         NodeBackup known = parts.get(attempt.id());
         if (known != null) {
+            known.allow(allowed);
             return known.progress();
+        }
+        if (allowed != null && allowed != Phase.FLUSH) {
+            return NodeProgress.STARTING.failed("it has restarted during the backup");
         }
         int others = 0;
         for (NodeBackup part : running()) {
@@ -66,6 +73,7 @@ final class NodeBackups {
                     "it is running %d other backups, which is the limit".formatted(others));
         }
         NodeBackup started = new NodeBackup(environment, metrics, attempt, epoch);
+        started.allow(allowed);
         try {
             environment.workers().execute(started);
         } catch (RejectedExecutionException _) {

@@ -11,15 +11,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The SSTables that one node has contributed to a backup.
 ///
 /// @param epoch of the node's cluster state after it pinned them
 /// @param ranges by keyspace, the tokens for which the SSTables are valid
-public record NodeManifest(long epoch, Map<String, RangeSet> ranges, List<Table> tables) {
+/// @param commits the size and hash of its recorded transaction commits; null if it has recorded none
+public record NodeManifest(
+        long epoch,
+        Map<String, RangeSet> ranges,
+        List<Table> tables,
+        @Nullable StoredObject commits) {
 
     /// @param name with its keyspace, for messages
-    public record Table(UUID id, String name, List<StoredObject> sstables) {
+    /// @param incarnation of the table before the node flushed it
+    public record Table(UUID id, String name, long incarnation, List<StoredObject> sstables) {
         public Table {
             sstables = List.copyOf(sstables);
         }
@@ -28,6 +35,7 @@ public record NodeManifest(long epoch, Map<String, RangeSet> ranges, List<Table>
             return new Table(
                     UUID.fromString(json.text("id")),
                     json.text("name"),
+                    json.get("incarnation") == null ? 0 : json.whole("incarnation"),
                     json.objects("sstables").stream().map(StoredObject::of).toList());
         }
 
@@ -35,6 +43,7 @@ public record NodeManifest(long epoch, Map<String, RangeSet> ranges, List<Table>
             return Json.object()
                     .put("id", id.toString())
                     .put("name", name)
+                    .put("incarnation", incarnation)
                     .put(
                             "sstables",
                             new Json.Items(
@@ -63,7 +72,8 @@ public record NodeManifest(long epoch, Map<String, RangeSet> ranges, List<Table>
         return new NodeManifest(
                 json.whole("epoch"),
                 ranges,
-                json.objects("tables").stream().map(Table::of).toList());
+                json.objects("tables").stream().map(Table::of).toList(),
+                json.get("commits") == null ? null : StoredObject.of(json.object("commits")));
     }
 
     Json.Members toJson() {
@@ -76,10 +86,12 @@ public record NodeManifest(long epoch, Map<String, RangeSet> ranges, List<Table>
                                 .flatMap(range -> Stream.of(range.left(), range.right()))
                                 .map(String::valueOf)
                                 .toList()));
-        return Json.object()
-                .put("epoch", epoch)
-                .put("ranges", byKeyspace)
-                .put("tables", new Json.Items(tables.stream().map(Table::toJson).toList()));
+        Json.Members json =
+                Json.object()
+                        .put("epoch", epoch)
+                        .put("ranges", byKeyspace)
+                        .put("tables", new Json.Items(tables.stream().map(Table::toJson).toList()));
+        return commits == null ? json : json.put("commits", commits.toJson());
     }
 
     public RangeSet rangesOf(String keyspace) {

@@ -25,6 +25,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// The SSTables of all user tables of a node at one moment, kept from deletion until it is closed. One thread.
 final class PinnedTables implements AutoCloseable {
@@ -49,11 +50,7 @@ final class PinnedTables implements AutoCloseable {
     /// @return a cluster state that knows all their columns
     ClusterState pin(long epoch) throws IOException {
         ClusterState before = awaitEpoch(Math.max(epoch, cluster.epoch()));
-        List<TableSchema> schemas =
-                userKeyspaces(before).stream()
-                        .flatMap(keyspace -> keyspace.tables().values().stream())
-                        .filter(table -> !table.isView() && !table.isIncomplete())
-                        .toList();
+        List<TableSchema> schemas = tablesOf(before);
         flush(schemas);
         for (TableSchema schema : schemas) {
             pin(schema);
@@ -68,6 +65,14 @@ final class PinnedTables implements AutoCloseable {
             }
         }
         return after;
+    }
+
+    /// The tables that a backup stores.
+    static List<TableSchema> tablesOf(ClusterState state) {
+        return userKeyspaces(state).stream()
+                .flatMap(keyspace -> keyspace.tables().values().stream())
+                .filter(table -> !table.isView() && !table.isIncomplete())
+                .toList();
     }
 
     static List<KeyspaceSchema> userKeyspaces(ClusterState state) {
@@ -91,7 +96,7 @@ final class PinnedTables implements AutoCloseable {
     }
 
     /// Starts all flushes first, so that the tables are cut at about the same moment.
-    private void flush(List<TableSchema> schemas) throws IOException {
+    void flush(List<TableSchema> schemas) throws IOException {
         Map<TableSchema, CompletionStage<Void>> flushes = new LinkedHashMap<>();
         for (TableSchema schema : schemas) {
             TableStore store = storage.table(schema.id());
@@ -146,7 +151,7 @@ final class PinnedTables implements AutoCloseable {
         }
     }
 
-    private static void await(CompletionStage<?> stage, String action) throws IOException {
+    static void await(CompletionStage<?> stage, String action) throws IOException {
         BlockingQueue<Optional<Throwable>> outcome = new ArrayBlockingQueue<>(1);
         Callbacks.whenComplete(stage, (_, failure) -> outcome.add(Optional.ofNullable(failure)));
         Optional<Throwable> failure;
@@ -172,7 +177,7 @@ final class PinnedTables implements AutoCloseable {
     }
 
     /// @param objects of [#sstables], in that order
-    NodeManifest manifest(long epoch, List<StoredObject> objects) {
+    NodeManifest manifest(long epoch, List<StoredObject> objects, @Nullable StoredObject commits) {
         List<NodeManifest.Table> listed = new ArrayList<>();
         int next = 0;
         for (Table table : tables) {
@@ -181,10 +186,11 @@ final class PinnedTables implements AutoCloseable {
                     new NodeManifest.Table(
                             table.schema().id(),
                             table.schema().toString(),
+                            table.schema().incarnation(),
                             objects.subList(next, end)));
             next = end;
         }
-        return new NodeManifest(epoch, ranges, listed);
+        return new NodeManifest(epoch, ranges, listed, commits);
     }
 
     @Override

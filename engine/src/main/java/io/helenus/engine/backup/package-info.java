@@ -1,5 +1,5 @@
-/// Cluster backups in an object store. The SSTables are those of [io.helenus.engine.backup.objects]; the restore is a
-/// tool, `io.helenus.tools.backup`.
+/// Cluster backups in an object store. The SSTables are those of [io.helenus.engine.backup.objects];
+/// [io.helenus.engine.restore] restores them.
 ///
 /// | class | job |
 /// |---|---|
@@ -8,6 +8,8 @@
 /// | `BackupHeader`, `BackupManifest`, `NodeManifest` | the documents below |
 /// | `BackupCoordinator`, `Participant`, `RangeCoverage` | run one attempt on all nodes, and decide whether it is complete |
 /// | `NodeBackups`, `NodeBackup`, `PinnedTables` | one node's part of an attempt |
+/// | `Phase`, `CommitRecorder`, `CommitRecording` | capture what makes transactions whole |
+/// | `BackupTables` | the SSTables of each table of a complete backup |
 /// | `BackupSchedule` | starts scheduled backups and applies their retention |
 ///
 /// # A backup
@@ -29,17 +31,46 @@
 /// Deleting the header deletes the backup. Its other objects are written after the header, so a cleanup that lists them
 /// before it lists the headers can remove all whose header is gone.
 ///
+/// # Transactions
+///
+/// Nodes and tables are flushed at different times, so the SSTables alone can have part of a transaction. If the cluster
+/// has a transactional table and feature level 6, step 2 runs in phases, and no node begins a phase before all have
+/// completed the one before. No transaction waits for any of them.
+///
+/// | phase | each node |
+/// |---|---|
+/// | flush | flushes its tables, to shorten the recording |
+/// | record | begins to record the Paxos commits of transactions in memory, and adds the registers that are held |
+/// | pin | flushes again and pins its SSTables |
+/// | cut | marks its position in the recording |
+/// | upload | ends the recording and uploads it with the SSTables |
+///
+/// Every write in an SSTable was committed before any node's cut. A commit record reaches a quorum before any other write
+/// of its transaction, and a write before the next one to its partition. So all that a write before a cut depends on is
+/// in an SSTable or a recording. A restore adds the commits before the cuts, and selects from the later ones as it does in
+/// an archive ([io.helenus.engine.archive.read.TransactionPart]).
+///
+/// A recording is a u8 version (1) and these fields for each mutation, big-endian:
+///
+/// | field | type | meaning |
+/// |---|---|---|
+/// | late | u8 | 1 after the cut |
+/// | write | i32 | the same for a commit's mutation and its row of `system.paxos` |
+/// | table | u128 | its id |
+/// | mutation | i32 n, n | |
+///
 /// # Keys
 ///
-/// All are documents of [io.helenus.engine.backup.objects.JsonDocuments]. Times are ISO 8601; an object is `sha256` and
+/// All except `commits` are documents of [io.helenus.engine.backup.objects.JsonDocuments]. Times are ISO 8601; an object is `sha256` and
 /// `bytes`.
 ///
 /// | key | members |
 /// |---|---|
 /// | `backups/NAME` | `id`, `cluster_id`, `cluster_name`, `started_at`, `scheduled` |
 /// | `manifests/ID/backup.json` | `attempt`, `taken_at`, `finished_at`, `replicas_min`, `nodes` (`host_id`, `address`, `epoch`, `sstables`, `bytes`, `uploaded_bytes`), `missing_nodes` (`address`, `reason`) |
-/// | `manifests/ID/ATTEMPT/HOST/node.json` | `epoch`, `ranges` (by keyspace, pairs of tokens: excluded, included), `tables` (`id`, `name`, `sstables`: objects, the newest first) |
+/// | `manifests/ID/ATTEMPT/HOST/node.json` | `epoch`, `ranges` (by keyspace, pairs of tokens: excluded, included), `tables` (`id`, `name`, `incarnation`: 0 if absent, `sstables`: objects, the newest first), `commits`: an object, if there is a recording |
 /// | `manifests/ID/ATTEMPT/HOST/state.json` | `cluster_state`: Base64 of [io.helenus.engine.cluster.ClusterCodec]'s state, encrypted if the node is |
+/// | `manifests/ID/ATTEMPT/HOST/commits` | the recording, encrypted if the node is |
 /// | `references/backups/ID/ATTEMPT/HOST` | the reference to the node's SSTables |
 ///
 /// # Messages
@@ -49,8 +80,8 @@
 ///
 /// | payload | members |
 /// |---|---|
-/// | request | `name`, `id`, `attempt`, `epoch` that the node must have applied |
-/// | response | `state` (`running`, `done`, `failed`), `error`, `total_bytes`, `hashed_bytes`, `uploaded_bytes`, `reused_bytes` |
+/// | request | `name`, `id`, `attempt`, `epoch` that the node must have applied, `phase` up to which it may run (absent without phases) |
+/// | response | `state` (`running`, `done`, `failed`), `phase` that it has completed, `error`, `total_bytes`, `hashed_bytes`, `uploaded_bytes`, `reused_bytes` |
 ///
 /// # Admin routes
 ///

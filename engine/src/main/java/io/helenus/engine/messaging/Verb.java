@@ -68,6 +68,8 @@ public enum Verb {
     /// Since version 7: compare the marker of a directory, and unwrap a file's key; see [io.helenus.engine.location].
     LOCATION_MARKER(141, false, Duration.ofSeconds(5)),
     UNWRAP_KEY(142, false, Duration.ofSeconds(10)),
+    /// Since version 7: the keys of a restore's source; one-way, see [io.helenus.engine.restore].
+    RESTORE_KEYS(126, false, Duration.ofSeconds(10)),
     /// Since version 6: wait for hint and batchlog replay; see [io.helenus.engine.activation].
     DRAIN_WRITES(105, false, Duration.ofSeconds(20)),
 

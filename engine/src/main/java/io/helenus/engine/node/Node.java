@@ -42,6 +42,7 @@ import io.helenus.engine.node.backup.BackupWiring;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.node.backup.NodeRestore;
+import io.helenus.engine.node.backup.RestoreLocations;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
 import io.helenus.engine.node.tables.IndexTableSource;
 import io.helenus.engine.node.tables.MetricRows;
@@ -598,6 +599,8 @@ public final class Node implements AutoCloseable {
                 tables,
                 access().roles(),
                 restore.open(
+                        new RestoreLocations(
+                                files.location(), files.encryption(), opened.stored().engine()),
                         opened.archive(),
                         opened.agreed().service(),
                         opened.definitions(),
@@ -669,6 +672,7 @@ public final class Node implements AutoCloseable {
                     Objects.requireNonNull(admin).connect(messages);
                     Objects.requireNonNull(backups).connect(messages);
                     activation.connect(messages);
+                    restore.service().connect(messages);
                 });
         return !agreed.hasOthers();
     }

@@ -4,11 +4,17 @@ import io.helenus.engine.archive.read.ArchiveReader;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schemaservice.SchemaService;
 import io.helenus.engine.storage.files.StorageFiles;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -21,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// @param threads starts a thread for each task
 public record RestoreEnvironment(
         @Nullable Archive archive,
+        RestoreLocation.Opener locations,
         ClusterMetadata metadata,
         SchemaService schemas,
         Coordinator coordinator,
@@ -37,6 +44,29 @@ public record RestoreEnvironment(
                     "RESTORE TABLE needs the archive, which is off on this node: set backup_location, and archive_retention above 0s");
         }
         return archive;
+    }
+
+    UUID self() {
+        return metadata.hostId();
+    }
+
+    /// This node, and those that the failure detector considers up.
+    List<UUID> liveNodes() {
+        List<UUID> live = new ArrayList<>(List.of(self()));
+        for (ReplicaNode node : coordinator.replicas().others()) {
+            if (node.isUp()) {
+                live.add(node.member().hostId());
+            }
+        }
+        return live;
+    }
+
+    ReplicatedTable stored(TableSchema table) throws IOException {
+        ReplicatedTable stored = coordinator.environment().tables().apply(table.id());
+        if (stored == null) {
+            throw new IOException("Table %s is not open on this node".formatted(table));
+        }
+        return stored;
     }
 
     Instant now() {

@@ -2,77 +2,120 @@ package io.helenus.engine.restore;
 
 import io.helenus.engine.archive.read.ArchivePart;
 import io.helenus.engine.archive.read.NotRestorableException;
-import io.helenus.engine.archive.read.RestorePoint;
 import io.helenus.engine.backup.objects.DamagedObjectException;
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.coordinator.ChangeEvents;
-import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.write.ImportWriter;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.metrics.LogText;
 import io.helenus.engine.objectstore.ObjectNotFoundException;
 import io.helenus.engine.objectstore.ObjectStoreException;
-import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.placement.ReplicatedTable;
-import io.helenus.engine.query.SchemaAuthority.Author;
 import io.helenus.engine.repair.ReplicaSyncException;
 import io.helenus.engine.repair.SyncSession;
-import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableRestore.Checkpoint;
+import io.helenus.engine.schema.TableRestore.Mode;
+import io.helenus.engine.schema.TableRestore.Parallel;
+import io.helenus.engine.schema.TableRestore.Share;
 import io.helenus.engine.schema.TableRestore.Status;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.ddl.DdlPlan;
+import io.helenus.engine.transfer.RangeSet;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes the archived rows into one table that is being restored, and commits the result. One thread runs it; any
-/// thread may call [#progress] and [#stop].
+/// Writes the source's rows into one table: those of this node's token ranges into its own replica, or all of them to all
+/// replicas if the restore is not parallel. One thread runs it; any thread may read its progress and call [#stop].
 final class RestoreJob {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreJob.class);
-    private static final Duration CHECKPOINT_INTERVAL = Duration.ofMinutes(1);
+
+    /// Times the number of nodes, because each checkpoint is a change of the cluster's schema.
+    private static final Duration CHECKPOINT_INTERVAL = Duration.ofSeconds(10);
+
     private static final Duration RETRY_PAUSE_MIN = Duration.ofMillis(250);
     private static final Duration RETRY_PAUSE_MAX = Duration.ofSeconds(5);
     private static final Duration RETRY_LIMIT = Duration.ofMinutes(15);
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
-    private static final int MESSAGE_CHARS_MAX = 2_000;
-    private static final Author NODE = new Author(null, _ -> {});
+    private static final int DAMAGED_MAX = 50;
+
+    /// The ranges of a job.
+    ///
+    /// @param owned all that the node has
+    /// @param missing those of them that it has not restored yet
+    record Ranges(RangeSet owned, RangeSet missing) {}
 
     private final RestoreEnvironment environment;
+    private final RestoreKeys keys;
     private final TableSchema table;
+    private final TableRestore restore;
+    private final long schemaEpoch;
+    private final Ranges ranges;
     private final Path scratch;
     private final Waiter waiter;
+    private final RestoreUpdates updates;
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<String> damaged = new LinkedHashSet<>();
+    private @Nullable Checkpoint committed;
+    private volatile @Nullable Checkpoint progress;
+    private volatile @Nullable String retried;
 
-    /// The last committed state, with the warnings since.
-    private TableRestore state;
-
-    private volatile TableRestore progress;
-
-    RestoreJob(RestoreEnvironment environment, TableSchema table, Path scratch) {
+    /// @param schemaEpoch of the schema that has `table`; storage discards the rows if the table is truncated later
+    RestoreJob(
+            RestoreEnvironment environment,
+            RestoreKeys keys,
+            TableSchema table,
+            long schemaEpoch,
+            Ranges ranges) {
         this.environment = environment;
+        this.keys = keys;
         this.table = table;
-        this.scratch = scratch;
+        this.schemaEpoch = schemaEpoch;
+        this.ranges = ranges;
+        scratch = environment.scratch().resolve(table.id().toString());
         waiter = new Waiter(environment::nanoTime);
-        state =
-                Objects.requireNonNull(table.restore())
-                        .withCoordinator(environment.metadata().hostId());
-        progress = state;
+        updates = new RestoreUpdates(environment, table, waiter);
+        restore = RestoreUpdates.state(table);
+        Parallel parallel = restore.parallel();
+        Share share = parallel == null ? null : parallel.shares().get(environment.self());
+        if (parallel == null) {
+            committed = restore.checkpoint();
+        } else if (share != null && share.ranges().equals(RestoreShares.hash(ranges.missing()))) {
+            committed = share.checkpoint();
+        }
     }
 
-    /// The state with the parts written since the last checkpoint, or with the error that is being retried.
-    TableRestore progress() {
+    TableSchema table() {
+        return table;
+    }
+
+    Ranges ranges() {
+        return ranges;
+    }
+
+    Path scratch() {
+        return scratch;
+    }
+
+    /// The parts that are written, also since the last checkpoint; null before the first.
+    @Nullable Checkpoint progress() {
         return progress;
+    }
+
+    /// The error that is being retried; null if there is none.
+    @Nullable String retried() {
+        return retried;
     }
 
     /// Ends the job soon, and leaves its committed state as it is.
@@ -81,51 +124,58 @@ final class RestoreJob {
     }
 
     /// Returns when the result is committed or the job is stopped.
-    void run() {
+    ///
+    /// @return whether the node has the rows of all its ranges
+    boolean run() {
         try {
             waiter.requireRunning();
             LOG.info(
-                    "Restoring table {} from {} as of {}; {} of {} bytes are done",
+                    "Restoring table {} from {} as of {}",
                     table,
-                    state.source().name(),
-                    state.source().moment(),
-                    state.checkpoint().bytes(),
-                    state.checkpoint().totalBytes());
-            commitResult(copyWithRetries());
+                    restore.source().name(),
+                    restore.source().moment());
+            String failure = copyWithRetries();
+            if (failure != null) {
+                commitFailure(failure);
+                return false;
+            }
+            LOG.info("This node has finished its part of the restore of table {}", table);
+            return true;
         } catch (CancellationException _) {
             LOG.info("The restore of table {} has stopped on this node", table);
+            return false;
         }
     }
 
-    /// @return the state to commit, completed or failed
-    private TableRestore copyWithRetries() {
+    /// @return why the restore has failed; null if it has not
+    private @Nullable String copyWithRetries() {
         Checkpoint failingAt = null;
-        long failingSince = 0;
-        while (true) {
+        long failingSince = environment.nanoTime();
+        for (boolean hasFailed = false; ; hasFailed = true) {
             try {
-                return copy();
+                copy();
+                return null;
             } catch (CancellationException e) {
                 throw e;
             } catch (IOException | NotRestorableException | ReplicaSyncException | CqlException e) {
                 waiter.requireRunning();
                 if (!isTransient(e)) {
-                    return failed(String.valueOf(e.getMessage()));
+                    return String.valueOf(e.getMessage());
                 }
-                if (!state.checkpoint().equals(failingAt)) {
-                    failingAt = state.checkpoint();
+                if (!hasFailed || !Objects.equals(committed, failingAt)) {
+                    failingAt = committed;
                     failingSince = environment.nanoTime();
                 }
                 long failingNanos = environment.nanoTime() - failingSince;
                 if (failingNanos > RETRY_LIMIT.toNanos()) {
-                    return failed(
-                            "No progress for %d min: %s"
-                                    .formatted(RETRY_LIMIT.toMinutes(), e.getMessage()));
+                    return "No progress for %d min: %s"
+                            .formatted(RETRY_LIMIT.toMinutes(), e.getMessage());
                 }
                 pauseAfter(e, failingNanos);
             } catch (RuntimeException e) {
                 waiter.requireRunning();
                 LOG.error("Unexpected error in the restore of table {}", table, e);
-                return failed(e.toString());
+                return e.toString();
             }
         }
     }
@@ -143,14 +193,11 @@ final class RestoreJob {
     }
 
     private void pauseAfter(Exception failure, long failingNanos) {
-        String message = "Retrying: " + failure.getMessage();
-        if (!message.equals(progress.message())) {
-            LOG.warn(
-                    "The restore of table {} is delayed and will be retried: {}",
-                    table,
-                    failure.getMessage());
+        String message = String.valueOf(failure.getMessage());
+        if (!message.equals(retried)) {
+            LOG.warn("The restore of table {} is delayed and will be retried: {}", table, message);
         }
-        progress = state.with(Status.RUNNING, state.checkpoint(), message);
+        retried = message;
         waiter.pause(
                 Duration.ofNanos(
                         Math.clamp(
@@ -159,58 +206,140 @@ final class RestoreJob {
                                 RETRY_PAUSE_MAX.toNanos())));
     }
 
-    private TableRestore failed(String cause) {
-        return state.with(
-                Status.FAILED, state.checkpoint(), LogText.line(cause, MESSAGE_CHARS_MAX));
-    }
-
     /// Writes the parts after the last checkpoint.
-    private TableRestore copy() throws IOException, NotRestorableException, ReplicaSyncException {
-        TableRestore.Source source = state.source();
-        RestorePoint point = resolve();
-        Instant needed = source.moment().plus(point.lookAhead());
-        if (point.lookAhead().isPositive() && state.startedAt().isBefore(needed)) {
-            archiveThrough(needed);
-            point = resolve();
+    private void copy() throws IOException, NotRestorableException, ReplicaSyncException {
+        if (ranges.missing().isEmpty()) {
+            commit(RestoreSource.checkpoint(List.of(), 0), true);
+            return;
         }
-        if (!point.table().id().equals(source.id())) {
-            return failed(
-                    "The archive no longer has table %s with id %s"
-                            .formatted(source.name(), source.id()));
+        SourceLookup lookup = new SourceLookup(environment, restore, waiter);
+        try (RestoreLocation location = lookup.open(keys.of(table.id()))) {
+            RestoreSource source = lookup.find(location, warnings::add);
+            List<ArchivePart> parts =
+                    source.parts().stream()
+                            .filter(part -> !part.ranges().intersect(ranges.missing()).isEmpty())
+                            .toList();
+            environment.files().createDirectories(scratch);
+            int done = partsDone(parts);
+            do {
+                done = writeParts(source, parts, done);
+                commit(RestoreSource.checkpoint(parts, done), done == parts.size());
+            } while (done < parts.size());
         }
-        point.warnings().forEach(this::warn);
-        List<ArchivePart> parts = point.parts();
-        environment.files().createDirectories(scratch);
-        int done = partsDone(parts);
-        while (true) {
-            done = writeParts(parts, done);
-            if (done == parts.size()) {
-                recordLoad();
-                return state.with(Status.COMPLETED, checkpoint(parts, done), state.message());
+    }
+
+    /// The list of parts changes when a node that was down uploads its commit log. The job then starts over.
+    private int partsDone(List<ArchivePart> parts) {
+        Checkpoint last = committed;
+        if (last == null || last.parts() > parts.size()) {
+            return 0;
+        }
+        UUID fingerprint = RestoreSource.checkpoint(parts, last.parts()).fingerprint();
+        return fingerprint.equals(last.fingerprint()) ? last.parts() : 0;
+    }
+
+    /// Writes parts until the next checkpoint is due, and makes them durable.
+    ///
+    /// @return the index of the next part
+    private int writeParts(RestoreSource source, List<ArchivePart> parts, int first)
+            throws IOException, ReplicaSyncException {
+        int nodes = environment.metadata().state().nodes().size();
+        long due = environment.nanoTime() + CHECKPOINT_INTERVAL.multipliedBy(nodes).toNanos();
+        SyncSession session =
+                environment
+                        .coordinator()
+                        .sync()
+                        .begin(
+                                restore.parallel() == null
+                                        ? environment.liveNodes()
+                                        : List.of(environment.self()));
+        RowSender sender = newSender(source.table(), nodes);
+        Checkpoint at = RestoreSource.checkpoint(parts, first);
+        long bytes = at.bytes();
+        int next = first;
+        while (next < parts.size() && (next == first || environment.nanoTime() - due < 0)) {
+            progress = new Checkpoint(next, at.fingerprint(), bytes, at.totalBytes());
+            waiter.requireRunning();
+            ArchivePart part = parts.get(next++);
+            try {
+                part.read(scratch, sender);
+            } catch (ObjectNotFoundException | DamagedObjectException e) {
+                if (!source.isBackup()) {
+                    throw e;
+                }
+                skip(e);
             }
-            commit(state.with(Status.RUNNING, checkpoint(parts, done), state.message()));
+            retried = null;
+            bytes += part.bytes();
         }
+        sender.drain();
+        session.makeDurable();
+        if (environment.stored(table).store().followers() != null) {
+            session.makeViewUpdatesDurable();
+        }
+        return next;
     }
 
-    private RestorePoint resolve() throws IOException, NotRestorableException {
-        TableRestore.Source source = state.source();
-        return environment
-                .requireArchive()
-                .reader()
-                .resolve(source.keyspace(), source.table(), source.moment());
+    /// The SSTables of other replicas may have the object's rows.
+    private void skip(IOException failure) {
+        LOG.error("The restore of table {} skips an object: {}", table, failure.getMessage());
+        damaged.add(String.valueOf(failure.getMessage()));
     }
 
-    /// A node with a slow clock could otherwise log a write before the moment that only a later restore would find.
-    private void archiveThrough(Instant time) throws TransientException {
-        Instant now = environment.now();
-        if (now.isBefore(time)) {
-            waiter.pause(Duration.between(now, time));
+    private RowSender newSender(TableSchema source, int nodes) throws IOException {
+        ReplicatedTable stored = environment.stored(table);
+        ReplicaClient calls = environment.coordinator().replicaClient();
+        Parallel parallel = restore.parallel();
+        boolean isMerge = parallel != null && parallel.plan().mode() != Mode.CREATE;
+        long limit = parallel == null ? 0 : parallel.plan().bytesPerSecond();
+        return new RowSender(
+                parallel == null
+                        ? RowWriters.toReplicas(calls, stored, warnings::add)
+                        : RowWriters.local(calls, stored),
+                new ImportWriter(calls).bytesMax(),
+                ranges.missing(),
+                new MutationRewriter(
+                        schemaEpoch,
+                        table.isCounter(),
+                        isMerge ? new ColumnMapping(source, table) : null),
+                new Pace(limit == 0 ? 0 : Math.max(1, limit / nodes / jobs()), environment, waiter),
+                waiter);
+    }
+
+    /// How many jobs share this node's part of the rate limit.
+    private long jobs() {
+        long running =
+                RestoreService.tables(environment.schemas().current())
+                        .filter(TableSchema::isBeingRestored)
+                        .count();
+        return Math.clamp(running, 1, RestoreService.JOBS_MAX);
+    }
+
+    private void commit(Checkpoint checkpoint, boolean isDone) throws IOException {
+        if (isDone && restore.parallel() == null) {
+            recordLoad();
         }
-        waiter.await(
-                        environment.requireArchive().upload().apply(environment.now()),
-                        "Archiving the latest writes",
-                        TIMEOUT)
-                .forEach(this::warn);
+        updates.whileRunning(
+                (_, state) -> RestoreUpdates.warned(advanced(state, checkpoint, isDone), warnings));
+        committed = checkpoint;
+        retried = null;
+    }
+
+    private TableRestore advanced(TableRestore state, Checkpoint checkpoint, boolean isDone) {
+        Parallel parallel = state.parallel();
+        if (parallel == null) {
+            return state.withCoordinator(environment.self())
+                    .with(isDone ? Status.COMPLETED : Status.RUNNING, checkpoint, state.message());
+        }
+        Map<UUID, Share> shares = new HashMap<>(parallel.shares());
+        UUID hash = RestoreShares.hash(isDone ? ranges.owned() : ranges.missing());
+        shares.put(environment.self(), new Share(hash, checkpoint, isDone));
+        List<String> allDamaged =
+                Stream.concat(parallel.damaged().stream(), damaged.stream())
+                        .distinct()
+                        .limit(DAMAGED_MAX)
+                        .toList();
+        return state.with(new Parallel(parallel.plan(), shares, parallel.lagging(), allDamaged));
     }
 
     private void recordLoad() throws TransientException {
@@ -221,127 +350,21 @@ final class RestoreJob {
         }
     }
 
-    /// The list of parts changes when a node that was down uploads its commit log. The job then starts over.
-    private int partsDone(List<ArchivePart> parts) {
-        Checkpoint last = state.checkpoint();
-        boolean isValid =
-                last.parts() <= parts.size()
-                        && checkpoint(parts, last.parts()).fingerprint().equals(last.fingerprint());
-        return isValid ? last.parts() : 0;
-    }
-
-    /// Writes parts until the next checkpoint is due, and makes them durable on the live nodes.
-    ///
-    /// @return the index of the next part
-    private int writeParts(List<ArchivePart> parts, int first)
-            throws IOException, ReplicaSyncException {
-        long begin = environment.nanoTime();
-        SyncSession session = environment.coordinator().sync().begin(liveNodes());
-        RowSender sender = newSender();
-        Checkpoint at = checkpoint(parts, first);
-        long bytes = at.bytes();
-        int next = first;
-        while (next < parts.size()
-                && (next == first
-                        || environment.nanoTime() - begin < CHECKPOINT_INTERVAL.toNanos())) {
-            progress =
-                    state.with(
-                            Status.RUNNING,
-                            new Checkpoint(next, at.fingerprint(), bytes, at.totalBytes()),
-                            state.message());
-            waiter.requireRunning();
-            ArchivePart part = parts.get(next++);
-            part.read(scratch, sender);
-            bytes += part.bytes();
-        }
-        sender.drain();
-        session.makeDurable();
-        return next;
-    }
-
-    private List<UUID> liveNodes() {
-        List<UUID> live = new ArrayList<>(List.of(environment.metadata().hostId()));
-        for (ReplicaNode node : environment.coordinator().replicas().others()) {
-            if (node.isUp()) {
-                live.add(node.member().hostId());
-            }
-        }
-        return live;
-    }
-
-    private RowSender newSender() throws IOException {
-        Coordinator coordinator = environment.coordinator();
-        ReplicatedTable stored = coordinator.environment().tables().apply(table.id());
-        if (stored == null) {
-            throw new IOException("Table %s is not open on this node".formatted(table));
-        }
-        return new RowSender(
-                new ImportWriter(coordinator.replicaClient()),
-                stored,
-                new MutationRewriter(environment.schemas().current().epoch(), table.isCounter()),
-                waiter,
-                node ->
-                        warn(
-                                "Replica %s was down and gets its rows by hints or repair"
-                                        .formatted(node)));
-    }
-
-    private void warn(String warning) {
-        String known = state.message();
-        if (!known.contains(warning) && known.length() < MESSAGE_CHARS_MAX) {
-            state =
-                    state.with(
-                            state.status(),
-                            state.checkpoint(),
-                            known.isEmpty() ? warning : known + "; " + warning);
-        }
-    }
-
-    /// The checkpoint after the first `count` parts.
-    static Checkpoint checkpoint(List<ArchivePart> parts, int count) {
-        List<ArchivePart> done = parts.subList(0, count);
-        String names = done.stream().map(ArchivePart::name).collect(Collectors.joining("\n"));
-        return new Checkpoint(
-                count,
-                UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8)),
-                done.stream().mapToLong(ArchivePart::bytes).sum(),
-                parts.stream().mapToLong(ArchivePart::bytes).sum());
-    }
-
     /// Retries without a limit: the metadata members may lack a majority.
-    private void commitResult(TableRestore result) {
-        if (result.status() == Status.FAILED) {
-            LOG.error("The restore of table {} failed: {}", table, result.message());
-        }
+    private void commitFailure(String cause) {
+        LOG.error("The restore of table {} failed: {}", table, cause);
+        ClusterNode self = environment.metadata().state().node(environment.self());
+        String message =
+                restore.parallel() == null || self == null
+                        ? cause
+                        : "%s (on node %s)".formatted(cause, self.endpoint());
         while (true) {
             try {
-                commit(result);
-                LOG.info("The restore of table {} has ended as {}", table, result.status());
+                updates.whileRunning((_, state) -> RestoreUpdates.failed(state, message));
                 return;
             } catch (IOException | CqlException e) {
                 pauseAfter(e, RETRY_PAUSE_MAX.toNanos());
             }
         }
-    }
-
-    private void commit(TableRestore next) throws IOException {
-        var _ =
-                waiter.await(
-                        environment
-                                .schemas()
-                                .apply((schema, _) -> update(schema, next), null, NODE),
-                        "Committing the state of the restore",
-                        TIMEOUT);
-        state = next;
-    }
-
-    private DdlPlan update(Schema schema, TableRestore next) {
-        TableSchema current = schema.table(table.id());
-        return new DdlPlan(
-                current != null && RestoreService.isRunning(current)
-                        ? new SchemaTransformation.UpdateRestore(
-                                table.keyspace(), table.name(), next)
-                        : null,
-                List.of());
     }
 }

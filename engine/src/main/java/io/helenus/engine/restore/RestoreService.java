@@ -1,18 +1,32 @@
 package io.helenus.engine.restore;
 
+import com.github.davidmoten.aws.lw.client.Client;
+import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.objectstore.StoreLocation;
 import io.helenus.engine.query.SchemaAuthority.Applied;
 import io.helenus.engine.query.restore.RestoreStatement;
 import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableRestore;
+import io.helenus.engine.schema.TableRestore.Checkpoint;
+import io.helenus.engine.schema.TableRestore.Parallel;
+import io.helenus.engine.schema.TableRestore.Plan;
+import io.helenus.engine.schema.TableRestore.Status;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.transfer.RangeSet;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
@@ -21,31 +35,56 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Executes `RESTORE TABLE` statements, and keeps a [RestoreJob] running for each restore in the schema that this node
-/// coordinates. Any thread; nothing blocks, except [#begin].
+/// Starts restores, and keeps a [RestoreJob] running for each restore in the schema of which this node still has rows to
+/// write. Any thread; a method blocks only if it says so.
 public final class RestoreService implements TableRestorer {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreService.class);
-    private static final int JOBS_MAX = 2;
+    static final int JOBS_MAX = 2;
     private static final int STATEMENTS_MAX = 16;
+    private static final Duration SUPERVISION_INTERVAL = Duration.ofMillis(500);
 
     private final RestoreEnvironment environment;
-    private final Waiter statementWaiter;
+    private final Waiter waiter;
+    private final RestoreKeys keys;
+    private final RestoreSupervisor supervisor;
     private final Semaphore statements = new Semaphore(STATEMENTS_MAX);
 
     // Guarded by this. A job is in the map until its thread has finished with it.
     private final Map<UUID, RestoreJob> jobs = new LinkedHashMap<>();
+
+    /// By table. It spares the node the ranges that it has restored when a ring change gives it more.
+    private final Map<UUID, Restored> restored = new HashMap<>();
+
+    /// Wakes the supervisor; null while its thread does not run.
+    private @Nullable CompletableFuture<Void> changed;
+
     private boolean isStopped;
 
-    public RestoreService(RestoreEnvironment environment) {
+    private record Restored(TableSchema table, RangeSet ranges) {}
+
+    /// To be called before the node serves reads.
+    public RestoreService(RestoreEnvironment environment, StorageEngine storage) {
         this.environment = environment;
-        statementWaiter = new Waiter(environment::nanoTime);
+        waiter = new Waiter(environment::nanoTime);
+        keys = new RestoreKeys(this::needsKeys);
+        MissedRestores missed = new MissedRestores(environment.self(), storage);
+        environment.schemas().addListener(missed);
+        missed.markAll(environment.schemas().current());
+        supervisor = new RestoreSupervisor(environment, keys, missed, waiter);
     }
 
-    /// Resumes this node's restores. To be called once, when the node can reach its peers.
+    /// Before the messenger is started.
+    public void connect(Messenger messenger) {
+        keys.connect(messenger);
+    }
+
+    /// Resumes this node's restores, and blocks to delete their old downloads. To be called once, when the node can reach
+    /// its peers.
     public void begin() {
         delete(environment.scratch());
         environment.metadata().addListener((_, _) -> reconcile());
@@ -55,7 +94,7 @@ public final class RestoreService implements TableRestorer {
     /// Stops statements and jobs; their threads end soon. The restores resume when the node starts again.
     public synchronized void stop() {
         isStopped = true;
-        statementWaiter.stop();
+        waiter.stop();
         jobs.values().forEach(RestoreJob::stop);
     }
 
@@ -68,7 +107,7 @@ public final class RestoreService implements TableRestorer {
                             "This node is already executing %d RESTORE TABLE statements"
                                     .formatted(STATEMENTS_MAX)));
         }
-        RestoreStart start = new RestoreStart(environment, statement, client, statementWaiter);
+        RestoreStart start = new RestoreStart(environment, statement, client, waiter);
         CompletableFuture<Applied> started;
         try {
             started = CompletableFuture.supplyAsync(() -> execute(start), environment.threads());
@@ -95,65 +134,222 @@ public final class RestoreService implements TableRestorer {
                 "The node is shutting down; system_views.restores shows whether the restore has begun");
     }
 
-    /// The state of a table's restore, which on its coordinator is newer than the last checkpoint.
-    synchronized @Nullable TableRestore progress(TableSchema table) {
-        RestoreJob job = jobs.get(table.id());
-        return job != null && isRunning(table) ? job.progress() : table.restore();
+    /// Opens a location in the way that a restore does, to read its backups or archives.
+    ///
+    /// @param location null for `backup_location`
+    public RestoreLocation open(@Nullable StoreLocation location, List<byte[]> sourceKeys)
+            throws IOException {
+        return environment.locations().open(location, sourceKeys);
+    }
+
+    /// What [#start(RestoreRequest, Client)] would do. Changes nothing, and the keyspace need not exist. Blocks.
+    ///
+    /// @throws CqlException if the request would be refused
+    /// @throws IOException if the source cannot be read
+    public RestoreAction check(RestoreRequest request) throws IOException {
+        return new RequestedRestore(environment, request, waiter).check();
+    }
+
+    /// Starts or resumes a restore, unless the table has its rows already. Blocks until the restore is in the schema.
+    ///
+    /// @throws CqlException if the request is refused
+    /// @throws IOException if the source cannot be read
+    public RestoreAction start(RestoreRequest request, Client client) throws IOException {
+        RestoreAction action = new RequestedRestore(environment, request, waiter).start(client);
+        TableSchema table =
+                environment.schemas().current().table(request.keyspace(), request.table());
+        if (table != null) {
+            keys.add(table.id(), request.keys());
+        }
+        return action;
+    }
+
+    /// @return null if there is no such table, or it has never been restored
+    public @Nullable RestoreStatus status(String keyspace, String name) {
+        TableSchema table = environment.schemas().current().table(keyspace, name);
+        TableRestore state = table == null ? null : progress(table);
+        if (state == null) {
+            return null;
+        }
+        Parallel parallel = state.parallel();
+        return new RestoreStatus(
+                state.status(),
+                state.checkpoint().bytes(),
+                state.checkpoint().totalBytes(),
+                state.message(),
+                parallel == null ? List.of() : parallel.damaged());
+    }
+
+    /// The state of a table's restore, with the progress of all nodes and what delays it.
+    @Nullable TableRestore progress(TableSchema table) {
+        TableRestore state = table.restore();
+        ClusterState cluster = environment.metadata().current();
+        if (state == null
+                || !table.isBeingRestored()
+                || cluster == null
+                || cluster.schema().table(table.id()) == null) {
+            return state;
+        }
+        RestoreJob job = job(table);
+        Checkpoint own = job == null ? null : job.progress();
+        String retried = job == null ? supervisor.obstacle(table) : job.retried();
+        String message = retried == null ? state.message() : "Retrying: " + retried;
+        Checkpoint at = state.checkpoint();
+        Parallel parallel = state.parallel();
+        if (parallel == null) {
+            return state.with(Status.RUNNING, own == null ? at : own, message);
+        }
+        RestoreShares shares = new RestoreShares(cluster, table.keyspace(), parallel);
+        List<UUID> live = environment.liveNodes();
+        List<ClusterNode> needed =
+                shares.indispensable(
+                        shares.unfinished().stream()
+                                .filter(node -> !shares.isAwaited(node, live))
+                                .toList());
+        if (retried == null && !needed.isEmpty()) {
+            message =
+                    "Waiting for node %s, which is down or joining: no other node can restore its token ranges"
+                            .formatted(needed.getFirst().endpoint());
+        }
+        long bytes = (long) (at.totalBytes() * shares.fraction(environment.self(), own));
+        return state.with(
+                Status.RUNNING,
+                new Checkpoint(at.parts(), at.fingerprint(), bytes, at.totalBytes()),
+                message);
+    }
+
+    private synchronized @Nullable RestoreJob job(TableSchema table) {
+        return jobs.get(table.id());
     }
 
     RestoreEnvironment environment() {
         return environment;
     }
 
-    static boolean isRunning(TableSchema table) {
-        TableRestore restore = table.restore();
-        return restore != null && restore.status() == TableRestore.Status.RUNNING;
+    static Stream<TableSchema> tables(Schema schema) {
+        return schema.keyspaces().values().stream()
+                .flatMap(keyspace -> keyspace.tables().values().stream());
     }
 
-    /// Stops the jobs of dropped tables, and starts waiting jobs.
+    private boolean needsKeys(UUID id) {
+        TableSchema table = environment.schemas().current().table(id);
+        Parallel parallel = RestoreSupervisor.parallel(table);
+        return table != null
+                && parallel != null
+                && table.isBeingRestored()
+                && parallel.plan().origin().needsKeys();
+    }
+
+    /// Stops the jobs of restores that have ended, and starts waiting jobs.
     private synchronized void reconcile() {
-        ClusterState state = environment.metadata().current();
-        if (isStopped || state == null) {
+        ClusterState cluster = environment.metadata().current();
+        if (isStopped || cluster == null) {
             return;
         }
-        jobs.forEach((id, job) -> {
-            if (state.schema().table(id) == null) {
-                job.stop();
+        Schema schema = environment.schemas().current();
+        keys.forgetUnneeded();
+        restored.values().removeIf(it -> !isCurrent(it.table(), schema));
+        jobs.values().stream()
+                .filter(job -> !isCurrent(job.table(), schema))
+                .forEach(RestoreJob::stop);
+        for (TableSchema table : tables(schema).filter(TableSchema::isBeingRestored).toList()) {
+            RestoreJob.Ranges ranges =
+                    cluster.schema().table(table.id()) == null ? null : unrestored(table, cluster);
+            if (ranges != null && jobs.size() < JOBS_MAX && !jobs.containsKey(table.id())) {
+                start(new RestoreJob(environment, keys, table, schema.epoch(), ranges));
             }
-        });
-        environment.schemas().current().keyspaces().values().stream()
-                .flatMap(keyspace -> keyspace.tables().values().stream())
-                .filter(table -> isRunning(table) && isCoordinator(table, state))
-                .forEach(this::startJob);
+        }
+        if (changed != null) {
+            changed.complete(null);
+        } else if (tables(schema).anyMatch(supervisor::concerns)) {
+            changed = new CompletableFuture<>();
+            environment.threads().execute(this::supervise);
+        }
     }
 
-    private boolean isCoordinator(TableSchema table, ClusterState state) {
-        UUID coordinator = Objects.requireNonNull(table.restore()).coordinator();
-        if (state.node(coordinator) == null) {
-            coordinator = Collections.min(state.nodes().keySet());
-        }
-        return coordinator.equals(environment.metadata().hostId());
+    /// Whether work for a version of a table still serves its running restore. A request that resumes a restore can
+    /// change its plan.
+    private static boolean isCurrent(TableSchema table, Schema schema) {
+        TableSchema latest = schema.table(table.id());
+        return latest != null
+                && RestoreUpdates.isSameRun(table, latest)
+                && latest.incarnation() == table.incarnation()
+                && Objects.equals(plan(table), plan(latest));
     }
 
-    private void startJob(TableSchema table) {
-        if (jobs.size() >= JOBS_MAX || jobs.containsKey(table.id())) {
-            return;
+    private static @Nullable Plan plan(TableSchema table) {
+        Parallel parallel = RestoreSupervisor.parallel(table);
+        return parallel == null ? null : parallel.plan();
+    }
+
+    /// @return null if this node has no job to run for the table
+    private RestoreJob.@Nullable Ranges unrestored(TableSchema table, ClusterState cluster) {
+        UUID self = environment.self();
+        TableRestore state = RestoreUpdates.state(table);
+        Parallel parallel = state.parallel();
+        if (parallel == null) {
+            UUID coordinator =
+                    cluster.node(state.coordinator()) == null
+                            ? Collections.min(cluster.nodes().keySet())
+                            : state.coordinator();
+            return coordinator.equals(self)
+                    ? new RestoreJob.Ranges(RangeSet.ALL, RangeSet.ALL)
+                    : null;
         }
-        Path scratch = environment.scratch().resolve(table.id().toString());
-        RestoreJob job = new RestoreJob(environment, table, scratch);
-        jobs.put(table.id(), job);
+        if (parallel.plan().incarnation() != table.incarnation()) {
+            return null;
+        }
+        RestoreShares shares = new RestoreShares(cluster, table.keyspace(), parallel);
+        RangeSet owned = shares.owned(self);
+        Restored known = restored.get(table.id());
+        // Cleanup may remove a range that the node has lost, so it is restored again if it returns.
+        RangeSet present = known == null ? RangeSet.EMPTY : known.ranges().intersect(owned);
+        boolean isDone = shares.isDone(self);
+        restored.put(table.id(), new Restored(table, isDone ? owned : present));
+        return isDone ? null : new RestoreJob.Ranges(owned, owned.minus(present));
+    }
+
+    private void start(RestoreJob job) {
+        jobs.put(job.table().id(), job);
         environment
                 .threads()
                 .execute(() -> {
-                    job.run();
-                    delete(scratch);
-                    ended(table.id());
+                    boolean isDone = job.run();
+                    delete(job.scratch());
+                    ended(job, isDone);
                 });
     }
 
-    private synchronized void ended(UUID table) {
-        jobs.remove(table);
+    private synchronized void ended(RestoreJob job, boolean isDone) {
+        jobs.remove(job.table().id());
+        if (isDone) {
+            restored.put(job.table().id(), new Restored(job.table(), job.ranges().owned()));
+        }
         reconcile();
+    }
+
+    /// Runs until no table concerns the supervisor.
+    private void supervise() {
+        try {
+            while (true) {
+                List<TableSchema> tables;
+                CompletableFuture<Void> next = new CompletableFuture<>();
+                synchronized (this) {
+                    tables =
+                            tables(environment.schemas().current())
+                                    .filter(supervisor::concerns)
+                                    .toList();
+                    changed = tables.isEmpty() ? null : next;
+                }
+                if (tables.isEmpty()) {
+                    return;
+                }
+                supervisor.check(tables);
+                boolean _ = waiter.isDoneWithin(next, SUPERVISION_INTERVAL);
+            }
+        } catch (CancellationException _) {
+            LOG.debug("The node is shutting down");
+        }
     }
 
     private void delete(Path path) {

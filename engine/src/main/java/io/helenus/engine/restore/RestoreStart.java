@@ -14,6 +14,9 @@ import io.helenus.engine.query.restore.RestoreStatement;
 import io.helenus.engine.query.restore.TableRestorer;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.TableRestore;
+import io.helenus.engine.schema.TableRestore.Mode;
+import io.helenus.engine.schema.TableRestore.Parallel;
+import io.helenus.engine.schema.TableRestore.Plan;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.ddl.RestoreDdl;
 import java.io.IOException;
@@ -22,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /// Executes one `RESTORE TABLE` up to the creation of the table, which starts its [RestoreJob]. Blocks.
@@ -55,19 +59,24 @@ record RestoreStart(
         Instant moment = wanted == null ? defaultMoment(now) : wanted;
         RestorePoint point = resolve(moment, now);
         authorize(point);
-        if (point.table().isIncomplete()) {
-            throw CqlException.invalid(
-                    "Table %s cannot be restored to %s: its own restore had not completed then"
-                            .formatted(point.table(), moment));
-        }
+        RestoreSource source = RestoreSource.of(point, moment);
+        requireCompleteSource(source);
         warnings.addAll(point.warnings());
-        Applied created = create(point, moment, now);
+        Applied created = create(source, now);
         warnings.addAll(created.warnings());
         warnings.addAll(maskWarnings(point));
         warnings.add(
                 "Restoring %s as of %s in the background; system_views.restores shows the progress"
                         .formatted(point.table(), moment));
         return new Applied(created.change(), warnings);
+    }
+
+    static void requireCompleteSource(RestoreSource source) {
+        if (source.table().isIncomplete()) {
+            throw CqlException.invalid(
+                    "Table %s cannot be restored to %s: its own restore had not completed then"
+                            .formatted(source.table(), source.moment()));
+        }
     }
 
     private void requireFeatureLevel() {
@@ -143,20 +152,42 @@ record RestoreStart(
                 : Resource.table(source.keyspace(), source.name());
     }
 
-    private Applied create(RestorePoint point, Instant moment, Instant now) throws IOException {
-        TableSchema source = point.table();
-        TableRestore restore =
-                new TableRestore(
-                        new TableRestore.Source(
-                                source.keyspace(), source.name(), source.id(), moment),
-                        now,
-                        environment.metadata().hostId(),
-                        TableRestore.Status.RUNNING,
-                        RestoreJob.checkpoint(point.parts(), 0),
-                        "");
+    private Applied create(RestoreSource source, Instant now) throws IOException {
+        TableRestore restore = running(environment, source, now);
+        if (environment.metadata().state().featureLevel() >= FeatureLevel.SIX) {
+            TableRestore.Origin origin = new TableRestore.Origin("", source.cluster(), "", false);
+            Plan plan = new Plan(origin, Mode.CREATE, 0, 0, List.of());
+            restore = restore.with(new Parallel(plan, Map.of(), Map.of(), List.of()));
+        }
         RestoreDdl ddl =
                 new RestoreDdl(
-                        point.keyspace(), source, statement.keyspace(), statement.table(), restore);
+                        source.keyspace(),
+                        source.table(),
+                        statement.keyspace(),
+                        statement.table(),
+                        restore);
+        return create(environment, ddl, client, waiter);
+    }
+
+    /// The state of a restore that has written nothing yet.
+    static TableRestore running(
+            RestoreEnvironment environment, RestoreSource source, Instant startedAt) {
+        return new TableRestore(
+                source.describe(),
+                startedAt,
+                environment.self(),
+                TableRestore.Status.RUNNING,
+                RestoreSource.checkpoint(source.parts(), 0),
+                "");
+    }
+
+    /// Creates the missing user types and the table.
+    static Applied create(
+            RestoreEnvironment environment,
+            RestoreDdl ddl,
+            TableRestorer.Client client,
+            Waiter waiter)
+            throws IOException {
         Author author =
                 new Author(
                         client.role(),
@@ -164,7 +195,7 @@ record RestoreStart(
                                 client.require()
                                         .accept(
                                                 Permission.CREATE,
-                                                Resource.allTables(statement.keyspace())));
+                                                Resource.allTables(ddl.keyspace())));
         while (true) {
             Applied applied =
                     waiter.await(

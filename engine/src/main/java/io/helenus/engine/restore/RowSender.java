@@ -1,12 +1,11 @@
 package io.helenus.engine.restore;
 
 import io.helenus.engine.archive.read.ArchivePart;
-import io.helenus.engine.coordinator.write.ImportWriter;
+import io.helenus.engine.archive.read.TokenFilter;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.placement.ReplicaNode;
-import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.protocol.MutationSplitter;
 import io.helenus.engine.storage.mutation.CursorMutations;
+import io.helenus.engine.transfer.RangeSet;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
@@ -16,10 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
-/// Sends archived rows to the replicas of the restored table, in batches of which only a few are in flight. One thread;
-/// it blocks while the replicas are behind.
+/// Writes the source's rows of some token ranges to the restored table, in batches of which only a few are in flight. One
+/// thread; it blocks while storage or the replicas are behind.
 final class RowSender implements ArchivePart.Sink {
     private static final int BATCH_BYTES = 128 << 10;
 
@@ -35,41 +33,59 @@ final class RowSender implements ArchivePart.Sink {
 
     private record Batch(List<ByteWriter> mutations, CompletionStage<Void> written) {}
 
-    private final ImportWriter writer;
-    private final ReplicatedTable table;
+    /// Where the batches go.
+    @FunctionalInterface
+    interface Writer {
+        CompletionStage<Void> write(List<ByteWriter> mutations);
+    }
+
+    private final Writer writer;
+    private final int bytesMax;
+    private final TokenFilter tokens;
     private final MutationRewriter rewriter;
+    private final Pace pace;
     private final Waiter waiter;
-    private final Consumer<ReplicaNode> down;
     private final int batchBytesMax;
     private final Queue<Batch> inFlight = new ArrayDeque<>();
     private List<ByteWriter> batch = new ArrayList<>();
     private int batchBytes;
 
-    /// @param down receives each replica that misses rows because it is down
+    /// @param bytesMax of one write
     RowSender(
-            ImportWriter writer,
-            ReplicatedTable table,
+            Writer writer,
+            int bytesMax,
+            RangeSet ranges,
             MutationRewriter rewriter,
-            Waiter waiter,
-            Consumer<ReplicaNode> down) {
+            Pace pace,
+            Waiter waiter) {
         this.writer = writer;
-        this.table = table;
+        this.bytesMax = bytesMax;
         this.rewriter = rewriter;
+        this.pace = pace;
         this.waiter = waiter;
-        this.down = down;
-        batchBytesMax = Math.min(BATCH_BYTES, writer.bytesMax());
+        tokens = new TokenFilter(ranges);
+        batchBytesMax = Math.min(BATCH_BYTES, bytesMax);
     }
 
     @Override
     public void rows(RowCursor rows) throws IOException {
-        new CursorMutations(0, batchBytesMax / 2, each -> mutation(each.array(), 0, each.length()))
-                .encode(rows);
+        new CursorMutations(0, batchBytesMax / 2, each -> add(each.array(), 0, each.length()))
+                .encode(tokens.filter(rows));
     }
 
     @Override
     public void mutation(byte[] array, int offset, int length) throws IOException {
+        if (tokens.contains(TokenFilter.token(array, offset, length))) {
+            add(array, offset, length);
+        }
+    }
+
+    private void add(byte[] array, int offset, int length) throws IOException {
         ByteWriter whole = rewriter.rewrite(array, offset, length);
-        for (ByteWriter part : MutationSplitter.of(whole, writer.bytesMax())) {
+        if (whole == null) {
+            return;
+        }
+        for (ByteWriter part : MutationSplitter.of(whole, bytesMax)) {
             if (batchBytes + FRAMING_BYTES + part.length() > batchBytesMax) {
                 send();
             }
@@ -78,7 +94,7 @@ final class RowSender implements ArchivePart.Sink {
         }
     }
 
-    /// Returns when all live replicas have acknowledged all rows so far.
+    /// Returns when all rows so far are written.
     void drain() throws IOException {
         send();
         while (!inFlight.isEmpty()) {
@@ -94,7 +110,8 @@ final class RowSender implements ArchivePart.Sink {
             await(inFlight.remove());
         }
         waiter.requireRunning();
-        inFlight.add(new Batch(batch, writer.write(table, batch, down)));
+        pace.await(batchBytes);
+        inFlight.add(new Batch(batch, writer.write(batch)));
         batch = new ArrayList<>();
         batchBytes = 0;
     }
@@ -108,12 +125,11 @@ final class RowSender implements ArchivePart.Sink {
                 return;
             } catch (IOException | CqlException e) {
                 if (attempt == ATTEMPTS_MAX) {
-                    throw new TransientException(
-                            "Writing to the replicas failed: " + e.getMessage(), e);
+                    throw new TransientException("Writing the rows failed: " + e.getMessage(), e);
                 }
             }
             waiter.pause(RETRY_PAUSE);
-            written = writer.write(table, sent.mutations, down);
+            written = writer.write(sent.mutations);
         }
     }
 }

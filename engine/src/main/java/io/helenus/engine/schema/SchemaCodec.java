@@ -90,6 +90,7 @@ import java.util.UUID;
 /// | 6 restore      | string source keyspace · string source table · u128 its id · i64 moment  |
 /// |                | and i64 start, in milliseconds · u128 coordinator · u8 status · i32 parts |
 /// |                | · u128 their fingerprint · i64 their bytes · i64 all bytes · string message |
+/// |                | · what [TableRestore] lists for its later versions                       |
 /// | 7 incarnation  | i64 schema epoch at which the table's incarnation began, unless it is 0  |
 /// | mask           | u8 is there · string keyspace · string function ·                        |
 /// |                | list of (string type · u8 is not null · i32 length · so many bytes)      |

@@ -160,6 +160,11 @@ public final class SchemaService implements SchemaAuthority, SchemaListener {
         return store.schema();
     }
 
+    /// The listener is called after the tables of a new schema have been opened.
+    public void addListener(SchemaListener listener) {
+        store.addListener(listener);
+    }
+
     public UUID hostId() {
         return metadata.service().hostId();
     }

@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -75,6 +76,7 @@ public final class StorageEngine implements AutoCloseable {
     private final FlushScheduler flushes;
     private final WriteRefusals refusals = new WriteRefusals();
     private final LoggedWrites writes;
+    private final List<Consumer<WriteBatch>> syncedWriteObservers = new CopyOnWriteArrayList<>();
     private final ViewPins pins;
     private final Generations generations;
     private final ConcurrentSkipListMap<UUID, TableStore> tables = new ConcurrentSkipListMap<>();
@@ -397,7 +399,15 @@ public final class StorageEngine implements AutoCloseable {
 
     /// The same, applied after it has been forced, and in its order: who sees a part sees those before it.
     public WriteOutcome writeForced(WriteBatch batch, WriteCallback later) {
+        if (!syncedWriteObservers.isEmpty()) {
+            syncedWriteObservers.forEach(observer -> observer.accept(batch));
+        }
         return writes.write(batch, true, later);
+    }
+
+    /// Modifiable. Each is called with every batch before [#writeForced] writes it, and must not block.
+    public List<Consumer<WriteBatch>> syncedWriteObservers() {
+        return syncedWriteObservers;
     }
 
     /// From now on writes are refused, until [#allowWrites] for the same cause; those that have begun

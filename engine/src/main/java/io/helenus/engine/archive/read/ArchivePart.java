@@ -1,5 +1,6 @@
 package io.helenus.engine.archive.read;
 
+import io.helenus.engine.transfer.RangeSet;
 import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -20,6 +21,11 @@ public interface ArchivePart {
 
     /// What [#read] downloads.
     long bytes();
+
+    /// The token ranges outside of which it has no rows.
+    default RangeSet ranges() {
+        return RangeSet.ALL;
+    }
 
     /// Blocks.
     ///

@@ -9,19 +9,15 @@ import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.storage.files.StorageFiles;
-import io.helenus.engine.storage.mutation.MutationReader;
-import io.helenus.gossip.ring.TokenRange;
+import io.helenus.engine.transfer.RangeSet;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.model.RowCursor;
-import io.helenus.sstable.model.RowKeys;
-import io.helenus.sstable.model.TokensCursor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /// Finds the SSTables and log chunks that make up a replica, and reads them.
@@ -34,31 +30,19 @@ public record ArchiveParts(
         StorageFiles rawFiles,
         StorageFiles files,
         BlockCache cache) {
-    /// Token ranges with inclusive ends, ascending.
-    private static final class Tokens {
-        final long[] first;
-        final long[] last;
-
-        Tokens(List<TokenRange> ranges) {
-            first = ranges.stream().mapToLong(range -> range.left() + 1).toArray();
-            last = ranges.stream().mapToLong(TokenRange::right).toArray();
-        }
-
-        boolean contains(long token) {
-            int found = Arrays.binarySearch(last, token);
-            int range = found < 0 ? -found - 1 : found;
-            return range < last.length && token >= first[range];
-        }
+    /// An SSTable of the location, also of a backup.
+    ///
+    /// @param prefix of the part's name, which identifies the node that stored it
+    /// @param ranges the tokens that count
+    public ArchivePart sstable(String prefix, StoredObject object, RangeSet ranges) {
+        return new SSTablePart(this, prefix, object, ranges);
     }
 
     List<ArchivePart> of(ReplicaState replica) throws IOException {
-        Tokens tokens = new Tokens(replica.ranges().ranges());
+        TokenFilter tokens = new TokenFilter(replica.ranges());
+        String prefix = replica.timeline().id().prefix();
         List<ArchivePart> parts = new ArrayList<>();
-        replica.objects()
-                .forEach((object, ranges) ->
-                        parts.add(
-                                new SSTablePart(
-                                        this, replica, object, new Tokens(ranges.ranges()))));
+        replica.objects().forEach((object, ranges) -> parts.add(sstable(prefix, object, ranges)));
         long position = replica.base().position();
         long logEnd = replica.timeline().head().logEnd();
         if (position >= logEnd) {
@@ -85,11 +69,11 @@ public record ArchiveParts(
     }
 
     private record SSTablePart(
-            ArchiveParts reader, ReplicaState replica, StoredObject object, Tokens tokens)
+            ArchiveParts reader, String prefix, StoredObject object, RangeSet ranges)
             implements ArchivePart {
         @Override
         public String name() {
-            return replica.timeline().id().prefix() + object.sha256();
+            return prefix + object.sha256();
         }
 
         @Override
@@ -99,15 +83,15 @@ public record ArchiveParts(
 
         @Override
         public void read(Path scratchDirectory, Sink sink) throws IOException {
-            Path path = scratchDirectory.resolve(replica.host() + "-" + object.sha256());
+            Path path = scratchDirectory.resolve(object.sha256());
             reader.rawFiles.delete(path);
             reader.objects.download(object, reader.rawFiles, path, TransferListener.NONE);
             try (SSTableReader sstable = SSTableReader.open(reader.files, path, reader.cache);
                     RowCursor rows =
-                            new TokensCursor(
-                                    new SSTableCursor().openAll(sstable, false, ReadMode.SCAN),
-                                    tokens.first,
-                                    tokens.last)) {
+                            new TokenFilter(ranges)
+                                    .filter(
+                                            new SSTableCursor()
+                                                    .openAll(sstable, false, ReadMode.SCAN))) {
                 sink.rows(rows);
             } finally {
                 reader.rawFiles.delete(path);
@@ -117,7 +101,11 @@ public record ArchiveParts(
 
     /// @param next where the next chunk in the store begins
     private record LogPart(
-            ArchiveStore store, ReplicaState replica, StoredChunk chunk, long next, Tokens tokens)
+            ArchiveStore store,
+            ReplicaState replica,
+            StoredChunk chunk,
+            long next,
+            TokenFilter tokens)
             implements ArchivePart {
         @Override
         public String name() {
@@ -127,6 +115,11 @@ public record ArchiveParts(
         @Override
         public long bytes() {
             return chunk.bytes();
+        }
+
+        @Override
+        public RangeSet ranges() {
+            return replica.ranges();
         }
 
         @Override
@@ -153,9 +146,7 @@ public record ArchiveParts(
         }
 
         private static long token(LogChunk.Entry entry) {
-            byte[] array = entry.array();
-            return RowKeys.token(
-                    array, MutationReader.partitionOffset(array, entry.offset(), entry.length()));
+            return TokenFilter.token(entry.array(), entry.offset(), entry.length());
         }
     }
 }

@@ -13,7 +13,8 @@ import java.util.List;
 ///
 /// @param chunks in log order
 record LogWindow(
-        ArchiveStore store, TimelineId timeline, List<StoredChunk> chunks, long from, long to) {
+        ArchiveStore store, TimelineId timeline, List<StoredChunk> chunks, long from, long to)
+        implements TransactionLog {
     /// The window around a moment, or the end of a timeline that does not reach it.
     ///
     /// @param lookBackMillis of the node's running time
@@ -50,16 +51,19 @@ record LogWindow(
         return new LogWindow(store, timeline, chunks, from, to);
     }
 
-    LogWindow within(long first, long last) {
+    @Override
+    public LogWindow within(long first, long last) {
         return of(store, timeline, chunks, Math.max(from, first), Math.min(to, last));
     }
 
-    long bytes() {
+    @Override
+    public long bytes() {
         return chunks.stream().mapToLong(StoredChunk::bytes).sum();
     }
 
     /// Downloads the chunks, one at a time.
-    void read(LogChunk.Visitor visitor) throws IOException {
+    @Override
+    public void read(LogChunk.Visitor visitor) throws IOException {
         for (StoredChunk chunk : chunks) {
             boolean _ =
                     store.chunk(timeline, chunk.name())

@@ -7,6 +7,8 @@ import io.helenus.engine.archive.format.RegisterEntries;
 import io.helenus.engine.archive.read.TransactionCut.Commit;
 import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.paxos.PaxosKey;
+import io.helenus.engine.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationTimestamps;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The writes that complete a table's transactions at a moment: those that the [TransactionCut] contains, but that may have
 /// arrived later or never. It reads the logs of all nodes near the moment three times, and keeps only keys in memory.
-final class TransactionPart implements ArchivePart {
+public final class TransactionPart implements ArchivePart {
     /// How far apart the arrival times of simultaneous writes may be.
     static final long SKEW_MILLIS = TimeUnit.MICROSECONDS.toMillis(ClockGuard.SKEW_MICROS_MAX);
 
@@ -40,7 +42,30 @@ final class TransactionPart implements ArchivePart {
     private final UUID table;
     private final long moment;
     private final long obsoleteThrough;
-    private final List<LogWindow> windows = new ArrayList<>();
+    private final long incarnation;
+    private final List<TransactionLog> windows = new ArrayList<>();
+
+    /// The schema of a backup; null for an archive, whose other parts have all that had arrived by the moment.
+    private final @Nullable Schema backupSchema;
+
+    /// The part that completes a table in a backup. It also has the writes that had arrived by the moment, because the
+    /// nodes pinned their SSTables before that.
+    ///
+    /// @param logs of all nodes of the backup
+    public static ArchivePart ofBackup(
+            List<TransactionLog> logs, Schema schema, TableSchema table, long moment) {
+        return new TransactionPart(logs, schema, table, moment);
+    }
+
+    private TransactionPart(
+            List<TransactionLog> logs, Schema schema, TableSchema table, long moment) {
+        this.table = table.id();
+        this.moment = moment;
+        incarnation = table.incarnation();
+        obsoleteThrough = moment - graceMillis(table);
+        backupSchema = schema;
+        windows.addAll(logs);
+    }
 
     /// @param timelines of the whole cluster, because a record may be in any keyspace
     /// @param sources the replicas of the table
@@ -53,6 +78,8 @@ final class TransactionPart implements ArchivePart {
             throws IOException {
         this.table = table.id();
         this.moment = moment;
+        incarnation = table.incarnation();
+        backupSchema = null;
         obsoleteThrough = obsoleteThrough(table, sources);
         for (StoredTimeline timeline : timelines) {
             windows.add(LogWindow.around(store, timeline, moment, LOOK_BACK_MILLIS, SKEW_MILLIS));
@@ -62,16 +89,17 @@ final class TransactionPart implements ArchivePart {
     /// A node that was down may end with a record that the others have finished. Its writes must not come back after a
     /// truncation, or when the tombstones of later deletions may have been purged.
     private static long obsoleteThrough(TableSchema table, List<ReplicaState> sources) {
-        long graceMillis =
-                Math.max(
-                        TimeUnit.SECONDS.toMillis(table.options().gcGraceSeconds()),
-                        STALE_MILLIS_MIN);
         long through = 0;
         for (ReplicaState source : sources) {
-            long purged = Math.max(0, source.purgedThrough()) - graceMillis;
+            long purged = Math.max(0, source.purgedThrough()) - graceMillis(table);
             through = Math.max(through, Math.max(source.base().truncatedAt(), purged));
         }
         return through;
+    }
+
+    private static long graceMillis(TableSchema table) {
+        return Math.max(
+                TimeUnit.SECONDS.toMillis(table.options().gcGraceSeconds()), STALE_MILLIS_MIN);
     }
 
     @Override
@@ -81,30 +109,30 @@ final class TransactionPart implements ArchivePart {
 
     @Override
     public long bytes() {
-        return windows.stream().mapToLong(LogWindow::bytes).sum();
+        return windows.stream().mapToLong(TransactionLog::bytes).sum();
     }
 
     @Override
     public void read(Path scratchDirectory, Sink sink) throws IOException {
         TransactionCut cut = new TransactionCut(moment);
-        for (LogWindow window : windows) {
+        for (TransactionLog window : windows) {
             findRecords(window, cut);
         }
-        if (cut.isEmpty()) {
+        if (cut.isEmpty() && backupSchema == null) {
             return;
         }
-        for (LogWindow window : windows) {
+        for (TransactionLog window : windows) {
             window.within(moment - SKEW_MILLIS, moment).read(new ArrivedWrites(cut));
         }
         cut.close();
         Set<Commit> sent = new HashSet<>();
-        for (LogWindow window : windows) {
+        for (TransactionLog window : windows) {
             window.read(new MissingWrites(cut, sent, sink));
         }
     }
 
     /// A record that was removed well before the moment is left out: all its writes had arrived by then.
-    private void findRecords(LogWindow window, TransactionCut cut) throws IOException {
+    private void findRecords(TransactionLog window, TransactionCut cut) throws IOException {
         record Open(Commit commit, long arrival) {}
         Map<PaxosKey, Open> open = new HashMap<>();
         window.read(
@@ -127,13 +155,28 @@ final class TransactionPart implements ArchivePart {
         open.values().forEach(each -> cut.addRecord(each.commit, each.arrival));
     }
 
-    private static @Nullable Commit commit(PaxosKey home, PartitionState state) {
-        if (!(state.holder() instanceof CommitRecord record)) {
+    private @Nullable Commit commit(PaxosKey home, PartitionState state) {
+        if (!(state.holder() instanceof CommitRecord record) || hasEnded(home, record)) {
             return null;
         }
         List<PaxosKey> partitions = new ArrayList<>(List.of(home));
         record.writes().forEach(write -> partitions.add(write.address().key()));
         return new Commit(partitions, record.timestamp(), record.committedMicros() / 1_000);
+    }
+
+    /// Whether the table that holds a record has been dropped or truncated since. The record then decides nothing, and its
+    /// copies in the other tables do.
+    private boolean hasEnded(PaxosKey home, CommitRecord record) {
+        TableSchema holder = backupSchema == null ? null : backupSchema.table(home.table());
+        if (holder == null) {
+            return backupSchema != null;
+        }
+        return record.writes().stream()
+                .map(Write::mutation)
+                .anyMatch(bytes ->
+                        bytes.length > 0
+                                && MutationReader.schemaEpoch(bytes, 0, bytes.length)
+                                        < holder.incarnation());
     }
 
     /// Decodes the registers among the entries.
@@ -148,14 +191,24 @@ final class TransactionPart implements ArchivePart {
             }
             registers.wrap(entry.array(), entry.offset(), entry.length());
             while (registers.next()) {
-                PartitionState state = PartitionState.of(registers.register());
-                register(registers.key(), state, entry);
+                register(registers.key(), state(), entry);
+            }
+        }
+
+        private PartitionState state() throws IOException {
+            try {
+                return PartitionState.of(registers.register());
+            } catch (ReplicaFormatException e) {
+                throw new IOException(
+                        "The transaction register of %s cannot be decoded: %s"
+                                .formatted(registers.key(), e.getMessage()),
+                        e);
             }
         }
 
         abstract void register(PaxosKey key, PartitionState state, Entry entry) throws IOException;
 
-        void mutation(Entry entry) {}
+        void mutation(Entry entry) throws IOException {}
     }
 
     /// Notes what had arrived by the moment. Repair delivers mutations without their register.
@@ -199,8 +252,12 @@ final class TransactionPart implements ArchivePart {
         }
 
         @Override
-        void mutation(Entry entry) {
-            lateMutation = entry.arrival() > moment && entry.table().equals(table) ? entry : null;
+        void mutation(Entry entry) throws IOException {
+            boolean isOfTable = entry.table().equals(table);
+            lateMutation = isOfTable && entry.arrival() > moment ? entry : null;
+            if (isOfTable && lateMutation == null && backupSchema != null) {
+                send(entry.array(), entry.offset(), entry.length());
+            }
         }
 
         @Override
@@ -210,7 +267,7 @@ final class TransactionPart implements ArchivePart {
             if (late != null
                     && late.position() == entry.position()
                     && cut.contains(key, state.timestamp())) {
-                sink.mutation(late.array(), late.offset(), late.length());
+                send(late.array(), late.offset(), late.length());
             }
             Commit commit = commit(key, state);
             if (commit != null
@@ -225,8 +282,15 @@ final class TransactionPart implements ArchivePart {
         private void send(CommitRecord record) throws IOException {
             for (Write write : record.writes()) {
                 if (write.address().key().table().equals(table) && write.mutation().length > 0) {
-                    sink.mutation(write.mutation(), 0, write.mutation().length);
+                    send(write.mutation(), 0, write.mutation().length);
                 }
+            }
+        }
+
+        /// These mutations have not passed the incarnation check of the source's storage.
+        private void send(byte[] array, int offset, int length) throws IOException {
+            if (MutationReader.schemaEpoch(array, offset, length) >= incarnation) {
+                sink.mutation(array, offset, length);
             }
         }
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
-/// Wires `RESTORE TABLE` into a node. It has no thread until a restore runs.
+/// Wires restores into a node. It has no thread until a restore runs.
 public final class NodeRestore implements AutoCloseable {
     private static final long CLOSE_SECONDS = 10;
 
@@ -39,6 +39,7 @@ public final class NodeRestore implements AutoCloseable {
 
     /// @param archive null if it is off
     public TableRestorer open(
+            RestoreLocations locations,
             @Nullable NodeArchive archive,
             ClusterMetadata metadata,
             SchemaService schemas,
@@ -51,24 +52,31 @@ public final class NodeRestore implements AutoCloseable {
                                         : new RestoreEnvironment.Archive(
                                                 archive.reader(),
                                                 archive.clusterSync()::archiveNow),
+                                locations,
                                 metadata,
                                 schemas,
                                 coordinator,
                                 files,
                                 scratch,
-                                threads));
+                                threads),
+                        locations.storage());
         service = opened;
         return opened;
     }
 
+    /// After [#open].
+    public RestoreService service() {
+        return Objects.requireNonNull(service);
+    }
+
     /// Resumes the restores that a restart has interrupted.
     public void begin() {
-        Objects.requireNonNull(service).begin();
+        service().begin();
     }
 
     @Override
     public void close() {
-        Objects.requireNonNull(service).stop();
+        service().stop();
         threads.shutdown();
         NodeThreads.awaitEnd(threads, CLOSE_SECONDS);
     }

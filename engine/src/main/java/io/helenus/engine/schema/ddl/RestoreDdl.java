@@ -66,7 +66,7 @@ public record RestoreDdl(
             if (into.type(archived.name()) == null) {
                 missing.add(needed);
             } else {
-                requireExtension(needed, archived, into, warnings);
+                requireExtension(source, needed, archived, into, warnings);
             }
         }
         TableSchema.Builder table =
@@ -82,13 +82,31 @@ public record RestoreDdl(
                 : new DdlPlan(new SchemaTransformation.CreateType(missing.getFirst()), List.of());
     }
 
+    /// Checks that the user types of an existing table can read the values of a source that is merged into it.
+    ///
+    /// @param into the keyspace of `target`
+    public static void requireTypes(
+            KeyspaceSchema sourceKeyspace,
+            TableSchema source,
+            TableSchema target,
+            KeyspaceSchema into) {
+        for (UserType archived : sourceKeyspace.typesInDependencyOrder()) {
+            UserType current = into.type(archived.name());
+            if (current != null
+                    && source.referencesUserType(archived.name())
+                    && target.referencesUserType(archived.name())) {
+                requireExtension(source, current, archived, into, new ArrayList<>());
+            }
+        }
+    }
+
     /// The target keyspace's type of that name, or else the type as it will be created there.
-    private UserType inTarget(UserType type, KeyspaceSchema into) {
+    private static UserType inTarget(UserType type, KeyspaceSchema into) {
         return Objects.requireNonNullElseGet(
                 into.type(type.name()),
                 () ->
                         new UserType(
-                                keyspace,
+                                into.name(),
                                 type.name(),
                                 type.fieldNames(),
                                 type.fieldTypes(),
@@ -96,8 +114,12 @@ public record RestoreDdl(
     }
 
     /// Values store fields by position, so a type that has gained or renamed fields since can still read them.
-    private void requireExtension(
-            UserType current, UserType archived, KeyspaceSchema into, List<String> warnings) {
+    private static void requireExtension(
+            TableSchema source,
+            UserType current,
+            UserType archived,
+            KeyspaceSchema into,
+            List<String> warnings) {
         List<CqlType> fields =
                 archived.fieldTypes().stream()
                         .map(field -> field.withUserTypesReplaced(type -> inTarget(type, into)))
@@ -108,7 +130,7 @@ public record RestoreDdl(
                     ("Type %s.%s has fields of the types %s, but the rows of %s need %s; restore into a"
                                     + " keyspace without that type")
                             .formatted(
-                                    keyspace,
+                                    into.name(),
                                     current.name(),
                                     current.fieldTypes().stream().map(CqlType::cqlName).toList(),
                                     source,
@@ -118,7 +140,7 @@ public record RestoreDdl(
             warnings.add(
                     "Type %s.%s had the fields %s; the restored table uses its current fields %s"
                             .formatted(
-                                    keyspace,
+                                    into.name(),
                                     current.name(),
                                     archived.fieldNames(),
                                     current.fieldNames()));

@@ -1,0 +1,64 @@
+package io.helenus.engine.node.backup;
+
+import io.helenus.engine.archive.format.ArchiveStore;
+import io.helenus.engine.archive.read.ArchiveParts;
+import io.helenus.engine.backup.objects.SSTableObjects;
+import io.helenus.engine.encryption.EncryptedBytes;
+import io.helenus.engine.encryption.EncryptedStorageFiles;
+import io.helenus.engine.encryption.EncryptionAtRest;
+import io.helenus.engine.encryption.EncryptionOptions;
+import io.helenus.engine.encryption.Keyring;
+import io.helenus.engine.objectstore.ObjectStore;
+import io.helenus.engine.objectstore.RetryPolicy;
+import io.helenus.engine.objectstore.StoreLocation;
+import io.helenus.engine.restore.RestoreLocation;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.files.StorageFiles;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Opens the locations from which a node restores.
+///
+/// @param own null without `backup_location`
+/// @param encryption null if the node has no keys
+public record RestoreLocations(
+        @Nullable NodeLocation own, @Nullable EncryptionAtRest encryption, StorageEngine storage)
+        implements RestoreLocation.Opener {
+    @Override
+    public RestoreLocation open(@Nullable StoreLocation location, List<byte[]> keys)
+            throws IOException {
+        Keyring all = ownKeys().withKeys(keys, "supplied with the restore");
+        if (location != null) {
+            ObjectStore store = ObjectStores.open(location, RetryPolicy.BACKGROUND);
+            return open(NodeLocation.objectsIn(store), all, store::close);
+        }
+        if (own == null) {
+            throw new IOException("This node has no backup_location to restore from");
+        }
+        return open(own.objects(), all, () -> {});
+    }
+
+    private Keyring ownKeys() throws IOException {
+        return encryption == null
+                ? Keyring.load(
+                        EncryptionOptions.OFF,
+                        "Supply that key with --key-file, or in transparent_data_encryption_options")
+                : encryption.keys();
+    }
+
+    private RestoreLocation open(SSTableObjects objects, Keyring keys, Runnable onClose) {
+        StorageFiles rawFiles = encryption == null ? storage.files() : encryption.rawStorage();
+        EncryptedBytes documents = new EncryptedBytes(keys, new SecureRandom());
+        return new RestoreLocation(
+                new ArchiveParts(
+                        new ArchiveStore(objects.store(), documents),
+                        objects,
+                        rawFiles,
+                        new EncryptedStorageFiles(rawFiles, keys, new SecureRandom()),
+                        storage.blockCache()),
+                documents,
+                onClose);
+    }
+}
