@@ -193,7 +193,8 @@ public final class RepairRoutes {
                 .put("fully_compared_at", table.fullAtMillis())
                 .put("verified_fraction", table.verifiedShare())
                 .putTexts("down_replicas", table.downReplicas())
-                .put("purge_held_back", table.isPurgeHeldBack());
+                .put("purge_held_back", table.isPurgeHeldBack())
+                .put("unreadable", table.unreadable());
     }
 
     private Json setAutomatic(boolean isEnabled) {

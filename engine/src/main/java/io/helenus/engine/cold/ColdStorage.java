@@ -8,9 +8,11 @@ import io.helenus.engine.cold.TablePlacement.State;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
 import io.helenus.engine.objectstore.ObjectNotFoundException;
 import io.helenus.engine.objectstore.ObjectStoreException;
+import io.helenus.engine.repair.RepairTopology;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.verification.PurgeLimits;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.ArrayList;
@@ -115,12 +117,13 @@ public final class ColdStorage {
     }
 
     private TablePlacement place(TableStore table, TableSchema schema) {
+        RepairTopology topology = environment.topology();
         return new TablePlacement(
                 table,
                 schema.options(),
                 TimeUnit.MICROSECONDS.toMillis(environment.wallMicros().getAsLong()),
-                table.verification()
-                        .purgeLimits(environment.topology().sharedRanges(schema.keyspace())),
+                new PurgeLimits(
+                        topology.verifications(table, topology.sharedRanges(schema.keyspace()))),
                 environment.compactions().isEnabled(table)
                         && environment.compactions().pending().containsKey(table));
     }

@@ -43,6 +43,7 @@ public record SSTableMover(
         StoredObject object = uploader.identify(sstable, listener);
         references.add(object);
         upload(object, sstable.path(), listener);
+        sstable.table().verification().persist();
         return replace(
                 sstable,
                 (original, target) -> {

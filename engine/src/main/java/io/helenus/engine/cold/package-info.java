@@ -40,8 +40,8 @@
 ///
 /// # Repair
 ///
-/// An SSTable moves only after anti-entropy repair has verified it, so every replica has its content. That is why
-/// automatic repair may leave cold SSTables out of its Merkle trees ([io.helenus.engine.repair.merkle]).
+/// An SSTable moves only after anti-entropy repair has verified it, so every replica has its content and later repairs
+/// need not download it. [io.helenus.engine.repair.merkle] says when they do.
 @NullMarked
 package io.helenus.engine.cold;
 

@@ -3,6 +3,7 @@ package io.helenus.engine.healing;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.transfer.RangeSet;
 import io.helenus.engine.transfer.SSTableSlice;
+import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.SSTableVerifier;
 import io.helenus.sstable.model.RowKeys;
 import java.io.IOException;
@@ -11,7 +12,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The token ranges that a damaged SSTable cannot serve. The rest of it can be read without touching a corrupt block.
-record SSTableDamage(SSTable file, RangeSet lost) {
+///
+/// @param isObjectLost whether the SSTable is cold, and its object was missing or damaged
+record SSTableDamage(SSTable file, RangeSet lost, boolean isObjectLost) {
     /// Reads the whole file.
     ///
     /// @return null if it has left its table, or is sound after all and has been opened again
@@ -21,6 +24,9 @@ record SSTableDamage(SSTable file, RangeSet lost) {
         }
         RangeSet lost = RangeSet.EMPTY;
         try {
+            if (hasLostObject(file)) {
+                return new SSTableDamage(file, SSTableSlice.span(file), true);
+            }
             if (file.isOpen()) {
                 for (SSTableVerifier.Damage each :
                         new SSTableVerifier(file.reader()).verify().damage()) {
@@ -32,9 +38,31 @@ record SSTableDamage(SSTable file, RangeSet lost) {
         }
         RangeSet span = SSTableSlice.span(file);
         if (!lost.isEmpty()) {
-            return new SSTableDamage(file, lost.intersect(span));
+            return new SSTableDamage(file, lost.intersect(span), false);
         }
-        return file.table().recheck(file) == null ? null : new SSTableDamage(file, span);
+        return file.table().recheck(file) == null ? null : new SSTableDamage(file, span, false);
+    }
+
+    /// Asks the store, because the chunk cache may hide the loss from a read.
+    ///
+    /// @throws ColdReadException if the store is unavailable
+    private static boolean hasLostObject(SSTable file) throws IOException {
+        try {
+            if (file.isCold()) {
+                file.table().engine().files().checkColdObject(file.path());
+            }
+            return false;
+        } catch (ColdReadException e) {
+            if (!e.isObjectLost()) {
+                throw e;
+            }
+            return true;
+        }
+    }
+
+    /// Whether the lost object has been put back since.
+    boolean isOutdated() throws IOException {
+        return isObjectLost && !hasLostObject(file);
     }
 
     /// The bounds are index separators, which may be shorter than a token. Starting one token earlier keeps the intact

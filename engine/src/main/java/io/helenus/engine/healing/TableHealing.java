@@ -2,6 +2,7 @@ package io.helenus.engine.healing;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.manifest.MissingRanges;
@@ -12,10 +13,12 @@ import io.helenus.engine.transfer.Transfer;
 import io.helenus.engine.transfer.TransferException;
 import io.helenus.engine.transfer.Transfers;
 import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableMetadata;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,7 +100,7 @@ final class TableHealing implements AutoCloseable {
 
     private List<SSTableDamage> verified() throws IOException {
         List<SSTableDamage> known = verified;
-        if (known == null) {
+        if (known == null || isAnyOutdated(known)) {
             known = new ArrayList<>();
             for (SSTable file : damaged) {
                 SSTableDamage damage = SSTableDamage.of(file);
@@ -109,6 +112,15 @@ final class TableHealing implements AutoCloseable {
         }
         known.removeIf(each -> !table.sstables().contains(each.file()));
         return known;
+    }
+
+    private static boolean isAnyOutdated(List<SSTableDamage> files) throws IOException {
+        for (SSTableDamage each : files) {
+            if (each.isOutdated()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void retire(SSTableDamage damage) throws IOException, TransferException {
@@ -131,11 +143,31 @@ final class TableHealing implements AutoCloseable {
             }
             long _ = salvaged.publish();
         }
-        table.retire(file);
+        if (table.sstables().stream().anyMatch(SSTable::isCold) && !mayHavePurgedData(file)) {
+            // All replicas had the verified rows, so streaming has restored them. Verifying the
+            // table again would download its cold SSTables on every replica.
+            table.verification().keepAcross(() -> table.retire(file));
+        } else {
+            table.retire(file);
+        }
         LOG.info(
                 "Table {}: healed {} from other replicas. The damaged file is in lost+found and can be deleted",
                 table,
                 file);
+    }
+
+    /// Whether a streaming source may have purged tombstones or expired cells that the file had.
+    private boolean mayHavePurgedData(SSTable file) {
+        TableSchema schema =
+                transfers.environment().cluster().state().schema().table(table.name().id());
+        if (!file.isOpen() || schema == null) {
+            return true;
+        }
+        SSTableMetadata content = file.reader().metadata();
+        // The grace period of a cell with a TTL may be over by the time it expires.
+        long graceSeconds = content.expiring() > 0 ? 0 : schema.options().gcGraceSeconds();
+        long nowSeconds = TimeUnit.MICROSECONDS.toSeconds(table.engine().wallMicros());
+        return content.minDropTime() <= nowSeconds - graceSeconds;
     }
 
     @Override

@@ -17,6 +17,10 @@
 ///    so the node again has every write that it acknowledged as part of one.
 /// 4. The intact blocks are copied to a new SSTable, and the damaged file moves to `lost+found`.
 ///
+/// A cold SSTable whose object repair has found missing or damaged counts as lost entirely. Its stub moves to
+/// `lost+found` only after step 3, so a wrong `backup_location` loses nothing; if the object returns first, the SSTable is
+/// opened again.
+///
 /// If an operator discards the file first, storage records its token range
 /// ([io.helenus.engine.storage.manifest.MissingRanges]) and fails reads of it until step 3 is done.
 ///

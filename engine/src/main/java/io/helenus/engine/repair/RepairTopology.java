@@ -10,6 +10,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.RowReader;
@@ -144,7 +145,22 @@ public final class RepairTopology {
         if (state == null || table == null || !purgesAfterRepair(state, table)) {
             return PurgeLimits.NONE;
         }
-        return store.verification().purgeLimits(sharedRanges(table.keyspace()));
+        return new PurgeLimits(verifications(store, sharedRanges(table.keyspace())));
+    }
+
+    /// Divides ranges of a table into parts with one verification each, or none.
+    public List<VerifiedRange> verifications(TableStore store, List<ReplicatedRange> ranges) {
+        return store.verification().of(ranges, verifiesCold(store.name().id()));
+    }
+
+    /// Whether a table has the option `cold_storage`, and all nodes can verify cold SSTables.
+    public boolean verifiesCold(UUID tableId) {
+        ClusterState state = cluster.get();
+        TableSchema table = state == null ? null : state.schema().table(tableId);
+        return state != null
+                && table != null
+                && table.options().coldStorage().isSet()
+                && state.featureLevel() >= FeatureLevel.SIX;
     }
 
     /// See [io.helenus.sstable.model.PurgeRules#deciding].

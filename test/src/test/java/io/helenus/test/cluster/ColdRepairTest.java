@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -58,7 +59,8 @@ final class ColdRepairTest {
                 .set("auto_repair_full_interval", "1s")
                 .set("archive_retention", "0s")
                 .set("read_request_timeout", "5m")
-                .set("write_request_timeout", "30s")
+                .set("write_request_timeout", "5s")
+                .set("block_cache_size", "0")
                 .set("memory_total", "512MiB")
                 .set("start_admin", "true")
                 .set("admin_address", "127.0.0.1")
@@ -83,7 +85,7 @@ final class ColdRepairTest {
         assertThat(nodetool(1, "movecold")).contains("1 hot, 1 cold");
 
         missAndRepair(3, 0);
-        assertThat(fetchedBytes(0) + fetchedBytes(1)).isZero();
+        assertThat(chunkReads()).isZero();
 
         missAndRepair(-1, 41);
 
@@ -111,6 +113,129 @@ final class ColdRepairTest {
         assertThat(count(1)).isEqualTo(SENSORS);
     }
 
+    @Test
+    void deletionsOfColdRowsReachAReplicaThatWasDownForLongerThanTheGracePeriod()
+            throws IOException {
+        startCluster(2);
+        cql(0, "ALTER TABLE ks.t WITH gc_grace_seconds = 0");
+        writeWindow(0, 41);
+        moveCold(0);
+        moveCold(1);
+        stopLast();
+        cql(0, "DELETE FROM ks.t WHERE sensor = 0");
+        cql(0, "DELETE FROM ks.t WHERE sensor = 1 AND at = 0");
+        cql(0, "DELETE FROM ks.t WHERE sensor = 2 AND at < 5");
+        cql(0, "DELETE v FROM ks.t WHERE sensor = 3 AND at = 0");
+        cql(0, "UPDATE ks.t USING TTL 1 SET v = 2 WHERE sensor = 4 AND at = 0");
+        cql(0, "INSERT INTO ks.t (sensor, at, v) VALUES (5, 0, 2) USING TTL 1");
+        nodetool(0, "flush", "ks");
+        Instant purgeable = Instant.now().plusSeconds(2);
+        startLast();
+        Waiting.until(
+                "the grace period has passed",
+                () -> Instant.now().isAfter(purgeable) ? null : "it has not");
+
+        awaitAutomaticRepair();
+
+        assertThat(count(1)).isEqualTo(SENSORS - 4);
+        assertThat(rows(1)).isEqualTo(rows(0));
+        List<String> expected = rows(0);
+        nodetool(0, "garbagecollect", "ks");
+        nodetool(0, "compact", "ks");
+        nodetool(0, "repair", "-full", "ks", "t");
+        assertThat(rows(0)).isEqualTo(expected);
+    }
+
+    @Test
+    void repairsDownloadNothingUntilAReplicaLosesRowsThatAreColdOnAnother() throws IOException {
+        startCluster(2);
+        // Node 1 has the old and the new cells of each row in one SSTable, which stays local.
+        writeWindow(0, 41);
+        nodetool(0, "flush", "ks");
+        for (int sensor = 0; sensor < SENSORS; sensor++) {
+            cql(0, "UPDATE ks.t SET v = 2 WHERE sensor = ? AND at = 0", sensor);
+        }
+        List<String> expected = rows(0);
+        Waiting.until(
+                "both replicas have the cells",
+                () -> rows(1).equals(expected) ? null : "node 1 has not");
+        moveCold(0);
+
+        for (int round = 1; round <= 2; round++) {
+            cql(0, "INSERT INTO ks.t (sensor, at) VALUES (0, ?)", round);
+            nodetool(0, "repair", "ks", "t");
+            awaitAutomaticRepair();
+        }
+        assertThat(chunkReads()).isZero();
+
+        stopLast();
+        for (Path file : tableFiles(1, ".*\\.sst|manifest")) {
+            Files.delete(file);
+        }
+        startLast();
+        awaitAutomaticRepair();
+        assertThat(rows(1)).containsAll(expected).isEqualTo(rows(0));
+    }
+
+    @Test
+    void anUnreachableObjectIsNotVerifiedAndALostOneIsRestoredFromAnotherReplica()
+            throws IOException {
+        startCluster(2);
+        writeWindow(0, 41);
+        nodetool(0, "flush", "ks");
+        writeWindow(1, 0); // so that only node 0 has a cold SSTable
+        moveCold(0);
+        Path object = files(directory.resolve("store/sstables"), ".*").getFirst();
+        Path objects = directory.resolve("store/sstables");
+        Path offline = Files.move(objects, directory.resolve("offline"));
+        Files.createSymbolicLink(objects, objects); // every access fails with an I/O error
+
+        cql(0, "DELETE FROM ks.t WHERE sensor = 0 AND at = 1");
+        assertThat(nodetoolExiting(1, 0, "repair", "ks", "t")).contains("is in cold storage");
+        assertThat(nodetool(0, "repairstatus", "ks"))
+                .contains("is in cold storage")
+                .doesNotContain("100%");
+
+        Files.delete(objects);
+        Files.move(offline, objects);
+        nodetool(0, "repair", "ks", "t");
+        assertThat(nodetool(0, "repairstatus", "ks")).contains("100%");
+
+        Files.delete(object);
+        awaitAutomaticRepair();
+        stopLast();
+        assertThat(count(0)).isEqualTo(2 * SENSORS - 1);
+    }
+
+    private void stopLast() throws IOException {
+        nodetool(0, "disableautorepair");
+        nodes.removeLast().close();
+        awaitUp();
+    }
+
+    private void startLast() throws IOException {
+        nodes.add(start(nodes.size()));
+        awaitUp();
+    }
+
+    private List<Path> tableFiles(int node, String name) throws IOException {
+        return files(directory.resolve("node" + node).resolve("data/ks"), name);
+    }
+
+    private static List<Path> files(Path root, String name) throws IOException {
+        try (Stream<Path> all = Files.walk(root)) {
+            return all.filter(Files::isRegularFile)
+                    .filter(path -> String.valueOf(path.getFileName()).matches(name))
+                    .toList();
+        }
+    }
+
+    private List<String> rows(int node) {
+        return cql(node, "SELECT JSON * FROM ks.t").rows().stream()
+                .map(row -> String.valueOf(row.get(0)))
+                .toList();
+    }
+
     private void startCluster(int size) throws IOException {
         port = Integer.toString(Reserved.port());
         for (int node = 0; node < size; node++) {
@@ -122,7 +247,7 @@ final class ColdRepairTest {
                 "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}");
         cql(
                 0,
-                "CREATE TABLE ks.t (sensor int, at int, PRIMARY KEY (sensor, at)) WITH compaction ="
+                "CREATE TABLE ks.t (sensor int, at int, v int, PRIMARY KEY (sensor, at)) WITH compaction ="
                         + " {'class': 'TimeWindowCompactionStrategy'} AND cold_storage = {'after': '30d'}");
     }
 
@@ -152,13 +277,10 @@ final class ColdRepairTest {
 
     /// Node 1 misses a row, and gets it from a scheduled repair. Each of those is a full one.
     private void missAndRepair(int at, int daysAgo) throws IOException {
-        nodetool(0, "disableautorepair");
-        nodes.removeLast().close();
-        awaitUp();
+        stopLast();
         insert(0, at, daysAgo);
         nodetool(0, "flush", "ks");
-        nodes.add(start(1));
-        awaitUp();
+        startLast();
         awaitAutomaticRepair();
         assertThat(cql(1, "SELECT * FROM ks.t WHERE sensor = 0 AND at = ?", at).rows()).hasSize(1);
     }
@@ -180,20 +302,28 @@ final class ColdRepairTest {
         long millis = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(daysAgo);
         cql(
                 0,
-                "INSERT INTO ks.t (sensor, at) VALUES (?, ?) USING TIMESTAMP ?",
+                "INSERT INTO ks.t (sensor, at, v) VALUES (?, ?, 1) USING TIMESTAMP ?",
                 sensor,
                 at,
                 millis * 1_000);
     }
 
-    private double fetchedBytes(int node) {
-        return (Double)
-                Objects.requireNonNull(
-                        cql(
-                                        node,
-                                        "SELECT value FROM system_views.metrics WHERE name = 'helenus_cold_fetched_bytes_total'")
-                                .one()
-                                .get(0));
+    /// On all nodes since they started, whether or not the disk cache had the chunk.
+    private double chunkReads() {
+        double reads = 0;
+        for (int node = 0; node < nodes.size(); node++) {
+            var series =
+                    cql(
+                                    node,
+                                    "SELECT value FROM system_views.metrics WHERE name = 'helenus_cold_chunk_reads_total'")
+                            .rows();
+            assertThat(series).isNotEmpty();
+            reads +=
+                    series.stream()
+                            .mapToDouble(row -> (Double) Objects.requireNonNull(row.get(0)))
+                            .sum();
+        }
+        return reads;
     }
 
     private EmbeddedResult cql(int node, String statement, Object... values) {
@@ -201,12 +331,16 @@ final class ColdRepairTest {
     }
 
     private String nodetool(int node, String... arguments) {
+        return nodetoolExiting(0, node, arguments);
+    }
+
+    private String nodetoolExiting(int status, int node, String... arguments) {
         int adminPort = nodes.get(node).adminAddress().orElseThrow().getPort();
         List<String> all = new ArrayList<>(List.of("-p", Integer.toString(adminPort)));
         all.addAll(List.of(arguments));
         StringWriter text = new StringWriter();
         PrintWriter out = new PrintWriter(text);
-        assertThat(NodeTool.run(all, out, out)).as(text::toString).isZero();
+        assertThat(NodeTool.run(all, out, out)).as(text::toString).isEqualTo(status);
         return text.toString();
     }
 

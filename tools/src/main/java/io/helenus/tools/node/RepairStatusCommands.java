@@ -92,6 +92,9 @@ final class RepairStatusCommands {
         }
 
         private static String note(Json.Members table) {
+            if (table.get("unreadable") != null && !table.text("unreadable").isEmpty()) {
+                return table.text("unreadable");
+            }
             String down = String.join(", ", table.texts("down_replicas"));
             if (table.bool("purge_held_back")) {
                 return down.isEmpty()

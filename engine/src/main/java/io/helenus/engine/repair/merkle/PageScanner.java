@@ -14,6 +14,7 @@ import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowPurger;
 import io.helenus.sstable.model.RowReconciler;
 import io.helenus.sstable.model.RowView;
+import io.helenus.sstable.model.RowWriter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongPredicate;
@@ -33,11 +34,24 @@ final class PageScanner {
     /// What hashes leave out. All replicas of a session use the same times.
     ///
     /// @param deciding see [PurgeRules#deciding]
-    record Canonical(long nowSeconds, long graceSeconds, DroppedCells dropped, int deciding)
+    record Canonical(
+            long nowSeconds,
+            long graceSeconds,
+            DroppedCells dropped,
+            int deciding,
+            ColdExclusion cold)
             implements PurgeRules {
         @Override
         public boolean mayPurge(long timestamp, int deletionTime, byte[] key, int keyOffset) {
-            return Integer.toUnsignedLong(deletionTime) < nowSeconds - graceSeconds;
+            return Integer.toUnsignedLong(deletionTime)
+                    < Math.min(nowSeconds - graceSeconds, cold.verifiedBefore());
+        }
+
+        @Override
+        public boolean mayPurgeExpired(
+                long timestamp, int deletionTime, int expiry, byte[] key, int keyOffset) {
+            return Integer.toUnsignedLong(expiry) < cold.verifiedBefore()
+                    && mayPurge(timestamp, deletionTime, key, keyOffset);
         }
 
         @Override
@@ -62,7 +76,9 @@ final class PageScanner {
     private final RowView rowView = new RowView();
     private final ByteWriter purged = new ByteWriter();
     private final ByteWriter row = new ByteWriter(); // the key of the current row
-    private long horizon;
+    private final RowWriter rowWriter = new RowWriter();
+    private final ByteWriter newer = new ByteWriter();
+    private final long horizon;
     private int rowLeaf = NONE;
     private int deletionLeaf = NONE;
     private long deletionTimestamp = RowCursor.NO_DELETION;
@@ -80,15 +96,14 @@ final class PageScanner {
         this.seed = seed;
         this.rules = rules;
         this.throttle = throttle;
+        horizon = rules.cold().horizon();
         scale = isLeading ? 1 : 2;
         tree.clear();
     }
 
     /// @param ranges ascending
-    /// @param excludedUpTo entries without a later timestamp are left out; [Long#MIN_VALUE] for none
     /// @return the bound at which the page ends; empty if it covers all ranges
-    byte[] scan(ReadView view, List<KeyRange> ranges, long excludedUpTo) {
-        horizon = excludedUpTo;
+    byte[] scan(ReadView view, List<KeyRange> ranges) {
         for (KeyRange range : ranges) {
             try (RowCursor cursor =
                     view.cursor(
@@ -200,9 +215,34 @@ final class PageScanner {
                 length,
                 rules,
                 purged.clear())) {
-            case ALL -> addCanonical(cursor, kind, value, offset, length);
-            case SOME -> addCanonical(cursor, kind, purged.array(), 0, purged.length());
+            case ALL -> addAfterHorizon(cursor, kind, value, offset, length);
+            case SOME -> addAfterHorizon(cursor, kind, purged.array(), 0, purged.length());
             case NONE -> {}
+        }
+    }
+
+    /// Cuts cell by cell, because another replica may have the old and the new cells of a row in different SSTables.
+    private void addAfterHorizon(
+            RowCursor cursor, Kind kind, byte[] value, int offset, int length) {
+        if (horizon == Long.MIN_VALUE) {
+            addCanonical(cursor, kind, value, offset, length);
+        } else if (kind == Kind.ROW) {
+            rowView.wrap(value, offset, length);
+            rowWriter.beginAs(
+                    newer.clear(),
+                    value,
+                    rowView,
+                    rowView.timestamp() > horizon,
+                    rowView.deletionTimestamp() > horizon);
+            while (rowView.nextCell()) {
+                if (rowView.cell().timestamp() > horizon) {
+                    rowWriter.copy(value, rowView.cell());
+                }
+            }
+            rowWriter.end();
+            addCanonical(cursor, kind, newer.array(), 0, newer.length());
+        } else if (element.wrap(value, offset, length).timestamp() > horizon) {
+            addCanonical(cursor, kind, value, offset, length);
         }
     }
 
@@ -210,9 +250,6 @@ final class PageScanner {
         if (kind == Kind.ROW
                 && (value[offset] & Cells.ROW_LIVENESS) == 0
                 && RowReconciler.saysNothing(rowView.wrap(value, offset, length))) {
-            return;
-        }
-        if (horizon != Long.MIN_VALUE && newestTimestamp(kind, value, offset, length) <= horizon) {
             return;
         }
         if (rowLeaf == NONE) {
@@ -226,21 +263,6 @@ final class PageScanner {
                             hash, cursor.keyArray(), suffixAt, cursor.keyLength() - row.length());
         }
         tree.setHash(rowLeaf, hasher.ofValue(hash, value, offset, length));
-    }
-
-    private long newestTimestamp(Kind kind, byte[] value, int offset, int length) {
-        if (kind != Kind.ROW) {
-            return element.wrap(value, offset, length).timestamp();
-        }
-        rowView.wrap(value, offset, length);
-        long newest = rowView.hasLiveness() ? rowView.timestamp() : Long.MIN_VALUE;
-        if (rowView.hasDeletion()) {
-            newest = Math.max(newest, rowView.deletionTimestamp());
-        }
-        while (rowView.nextCell()) {
-            newest = Math.max(newest, rowView.cell().timestamp());
-        }
-        return newest;
     }
 
     private int addLeaf(byte[] key, int offset, int length) {

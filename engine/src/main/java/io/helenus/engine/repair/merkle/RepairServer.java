@@ -8,6 +8,7 @@ import io.helenus.engine.repair.ReplicaSyncException.Reason;
 import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.replica.ReplicaServer;
 import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
@@ -49,6 +50,7 @@ public final class RepairServer {
     private final RepairEnvironment environment;
     private final Throttle throttle;
     private final Throttle automaticThrottle;
+    private final ColdObjectChecks coldObjects;
     private final Semaphore remoteRequests = new Semaphore(2 * SESSIONS_MAX);
     private final Map<Long, Slot> slots = new HashMap<>(); // guarded by this
     private final Queue<RowTree> spareTrees = new ArrayDeque<>(); // guarded by this
@@ -64,6 +66,7 @@ public final class RepairServer {
         automaticThrottle =
                 new Throttle(autoBytesPerSecond, environment.nanoTime(), environment.timer());
         this.environment = environment;
+        coldObjects = new ColdObjectChecks(environment.nanoTime());
         throttle = new Throttle(bytesPerSecond, environment.nanoTime(), environment.timer());
     }
 
@@ -87,6 +90,10 @@ public final class RepairServer {
 
     RepairEnvironment environment() {
         return environment;
+    }
+
+    public ColdObjectChecks coldObjects() {
+        return coldObjects;
     }
 
     Throttle automaticThrottle() {
@@ -166,6 +173,11 @@ public final class RepairServer {
                 }
                 dispatch(session, operation, in, deadlineNanos, out);
                 hasFailed = false;
+            } catch (ColdReadException e) {
+                if (slot.session != null) {
+                    slot.session.noteColdReadFailure();
+                }
+                throw e;
             } finally {
                 release(id, slot, hasFailed);
             }

@@ -13,11 +13,13 @@ import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.verification.ChangedTokens;
+import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.engine.storage.verification.ReplicatedRange;
 import io.helenus.engine.storage.verification.TableVerification;
 import io.helenus.engine.storage.verification.VerifiedRange;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
+import io.helenus.sstable.model.RowReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import java.util.SortedSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 /// One replica's side of a repair session (protocol: see the package). Blocks; one request at a time.
 final class ReplicaSession {
@@ -42,7 +45,8 @@ final class ReplicaSession {
     private final TableVerification.Mark mark;
     private final RowTree tree;
     private final boolean isFull;
-    private final boolean excludesCold;
+    private final boolean trustsCold;
+    private final long flushAgeNanos;
 
     /// Reads an `OPEN` request, flushes if it asks for that, and takes the mark.
     ///
@@ -68,8 +72,9 @@ final class ReplicaSession {
         }
         int flags = in.get();
         isFull = (flags & Wire.READS_ALL) != 0;
-        excludesCold = (flags & Wire.EXCLUDES_COLD) != 0;
-        if (table.flusher().hasMemtableOlderThan(in.getLong())) {
+        trustsCold = (flags & Wire.TRUSTS_COLD) != 0;
+        flushAgeNanos = in.getLong();
+        if (table.flusher().hasMemtableOlderThan(flushAgeNanos)) {
             await(table.flush(), "flush");
         }
         mark = table.verification().mark();
@@ -104,9 +109,9 @@ final class ReplicaSession {
     }
 
     void describe(ByteWriter out) {
-        List<VerifiedRange> verified = table.verification().of(ranges);
+        List<VerifiedRange> verified = environment.topology().verifications(table, ranges);
         long fingerprint = fingerprint(verified);
-        ChangedTokens search = new ChangedTokens(table, CHANGED_TOKENS_MAX, excludesCold);
+        ChangedTokens search = new ChangedTokens(table, CHANGED_TOKENS_MAX);
         SortedSet<Long> changed = isFull || fingerprint == 0 ? null : search.find(verified);
         out.writeLong(environment.nowMillis() / 1_000).writeLong(table.nanosSinceTruncation());
         out.writeLong(fingerprint).writeLong(search.bytesRead()).writeByte(changed == null ? 0 : 1);
@@ -130,57 +135,66 @@ final class ReplicaSession {
 
     /// @param deadlineNanos of the request; a throttled scan ends its page well before it
     void scan(ByteBuffer in, long deadlineNanos, ByteWriter out) {
-        PageScanner.Canonical rules =
-                new PageScanner.Canonical(
-                        in.getLong(),
-                        in.getLong(),
-                        Objects.requireNonNullElse(table.settings().dropped(), DroppedCells.NONE),
-                        environment.topology().decidingColumn(table.name().id()));
+        long nowSeconds = in.getLong();
+        long graceSeconds = in.getLong();
         long rate = Math.max(0, in.getLong());
         Throttle pace = new Throttle(rate, environment.nanoTime(), environment.timer());
-        boolean isLeading = in.get() != 0;
+        int flags = in.get();
+        boolean isLeading = (flags & Wire.LEADING) != 0;
+        boolean isScreening = trustsCold || (flags & Wire.SCREENING) != 0;
         List<KeyRange> keys = new ArrayList<>();
         for (int left = Wire.count(in); left > 0; left--) {
             keys.add(new KeyRange(Wire.key(in), Wire.key(in), false));
         }
         long now = environment.nanoTime().getAsLong();
         long endNanos = now + (deadlineNanos - now) / (isLeading ? 8 : 2);
-        PageScanner scanner =
-                new PageScanner(
-                        tree,
-                        id,
-                        rules,
-                        isLeading,
-                        bytes -> {
-                            pace.charge(bytes);
-                            if (rate > 0) { // only automatic repairs have a rate of their own
-                                server.automaticThrottle().charge(bytes);
-                            }
-                            server.throttle().charge(bytes);
-                            return environment.nanoTime().getAsLong() - endNanos < 0
-                                    && !server.isClosed();
-                        });
+        LongPredicate throttle =
+                bytes -> {
+                    pace.charge(bytes);
+                    if (rate > 0) { // only automatic repairs have a rate of their own
+                        server.automaticThrottle().charge(bytes);
+                    }
+                    server.throttle().charge(bytes);
+                    return environment.nanoTime().getAsLong() - endNanos < 0 && !server.isClosed();
+                };
+        PageScanner scanner;
         byte[] end;
         try (ReadContext context = environment.storage().newReadContext();
                 ReadView view = table.read(context)) {
-            end = scanner.scan(view, keys, excludeCold(view, rules.nowSeconds()));
+            PageScanner.Canonical rules =
+                    new PageScanner.Canonical(
+                            nowSeconds,
+                            graceSeconds,
+                            Objects.requireNonNullElse(
+                                    table.settings().dropped(), DroppedCells.NONE),
+                            // The cell that decides whether a row exists may be cold.
+                            isScreening
+                                    ? RowReader.ALL
+                                    : environment.topology().decidingColumn(table.name().id()),
+                            isScreening ? excludeCold(view, nowSeconds) : ColdExclusion.NONE);
+            scanner = new PageScanner(tree, id, rules, isLeading, throttle);
+            end = scanner.scan(view, keys);
         }
         server.throttle().charge(scanner.bytesUnthrottled());
         out.writeLong(tree.rootHash()).writeLong(scanner.bytesRead());
         Wire.writeKey(end, out);
     }
 
-    /// @return as [ColdExclusion#apply]
-    private long excludeCold(ReadView view, long nowSeconds) {
+    private ColdExclusion excludeCold(ReadView view, long nowSeconds) {
         ClusterState state = environment.topology().state();
         TableSchema schema = state == null ? null : state.schema().table(table.name().id());
-        if (!excludesCold || schema == null || table.verification().hasNewReplica(ranges)) {
-            return Long.MIN_VALUE;
+        if (schema == null) {
+            return ColdExclusion.NONE;
         }
         return ColdExclusion.apply(
                 view,
                 schema.options().coldHorizon(TimeUnit.SECONDS.toMillis(nowSeconds)),
-                table.verification().purgeLimits(ranges));
+                new PurgeLimits(environment.topology().verifications(table, ranges)));
+    }
+
+    /// Finds out which object is lost, if any, after a read of a cold SSTable has failed.
+    void noteColdReadFailure() {
+        var _ = server.coldObjects().check(table, ranges, 0);
     }
 
     void children(ByteBuffer in, ByteWriter out) {
@@ -234,6 +248,10 @@ final class ReplicaSession {
         if (in.get() != 0) {
             await(environment.storage().sync(), "fsync");
         }
+        String failure = server.coldObjects().check(table, ranges, flushAgeNanos);
+        if (failure != null) {
+            throw new ReplicaSyncException(Reason.REJECTED, failure);
+        }
         requireIntact();
         out.writeByte(environment.topology().isSettled(table.name().keyspace(), ranges) ? 1 : 0);
     }
@@ -243,7 +261,7 @@ final class ReplicaSession {
         if (kind == Wire.UNCHANGED) {
             table.verification().renew(ranges, mark);
         } else {
-            table.verification().record(ranges, mark, id, kind == Wire.FULL);
+            table.verification().record(ranges, mark, id, kind == Wire.FULL, !trustsCold);
         }
     }
 

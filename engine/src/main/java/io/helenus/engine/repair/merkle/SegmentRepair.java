@@ -43,7 +43,7 @@ public final class SegmentRepair {
     ///
     /// @param isFull whether to read all rows, not only the changed ones
     /// @param isPreview whether to count the differences and change nothing
-    /// @param isAutomatic whether no operator has asked for the repair, so that it must not download cold SSTables
+    /// @param isAutomatic whether no operator has asked for the repair
     /// @param flushAgeNanos replicas flush memtables older than this, since only SSTables can be verified
     /// @param bytesPerSecond that each replica reads; 0 for its own limit alone
     public record Mode(
@@ -51,7 +51,14 @@ public final class SegmentRepair {
             boolean isPreview,
             boolean isAutomatic,
             long flushAgeNanos,
-            long bytesPerSecond) {}
+            long bytesPerSecond) {
+
+        /// An operator's full repair reads everything. So does one that does not flush: a screening scan may leave out a
+        /// late write in a memtable, which only the automatic schedule is sure to come back for.
+        boolean avoidsCold() {
+            return isAutomatic || (!isFull && flushAgeNanos != Long.MAX_VALUE);
+        }
+    }
 
     /// A replica's response to `SCAN`.
     private static final class Scan {
@@ -79,6 +86,7 @@ public final class SegmentRepair {
     private long nowSeconds = Long.MAX_VALUE;
     private long keptAliveAtNanos; // since the session began
     private boolean isFull;
+    private boolean screens;
     private boolean hasWritten;
 
     public SegmentRepair(
@@ -120,7 +128,7 @@ public final class SegmentRepair {
             boolean wasCompared = !keys.isEmpty();
             while (!keys.isEmpty()) {
                 requireNotCancelled();
-                repairPage(client, keys);
+                repairPage(client, keys, screens);
             }
             isCommitted = !mode.isPreview() && commit(client, wasCompared);
             return wasCompared;
@@ -147,7 +155,7 @@ public final class SegmentRepair {
         try {
             List<KeyRange> keys = open(client, segment.replicas());
             while (!keys.isEmpty()) {
-                repairPage(client, keys);
+                repairPage(client, keys, false);
                 afterPage.passed(
                         counters.bytesSent().getAndSet(0),
                         (int) counters.partitions().getAndSet(0));
@@ -177,10 +185,13 @@ public final class SegmentRepair {
         hostIds.forEach(host -> Wire.writeUuid(host, request));
         request.writeVarint(segment.ranges().size());
         segment.ranges().forEach(range -> request.writeLong(range.left()).writeLong(range.right()));
-        // The option needs feature level 4, so every replica knows its flag.
-        boolean excludesCold =
-                mode.isAutomatic() && segment.table().options().coldStorage().isSet();
-        int flags = (mode.isFull() ? Wire.READS_ALL : 0) | (excludesCold ? Wire.EXCLUDES_COLD : 0);
+        boolean verifiesCold = environment.topology().verifiesCold(segment.table().id());
+        // The option needs feature level 4, so every replica knows this flag.
+        boolean trustsCold =
+                mode.isAutomatic()
+                        && !verifiesCold
+                        && segment.table().options().coldStorage().isSet();
+        int flags = (mode.isFull() ? Wire.READS_ALL : 0) | (trustsCold ? Wire.TRUSTS_COLD : 0);
         request.writeByte(flags).writeLong(mode.flushAgeNanos());
         SortedSet<Long> truncations = new TreeSet<>();
         Set<Long> fingerprints = new HashSet<>();
@@ -201,6 +212,8 @@ public final class SegmentRepair {
         }
         requireNoTruncation(truncations.first(), truncations.last());
         isFull |= fingerprints.size() > 1;
+        boolean sharesVerification = fingerprints.size() == 1 && !fingerprints.contains(0L);
+        screens = verifiesCold && sharesVerification && mode.avoidsCold();
         List<KeyRange> keys = new ArrayList<>();
         if (isFull) {
             segment.ranges().forEach(range -> keys.add(SyncRanges.keys(tokens(range))));
@@ -230,15 +243,23 @@ public final class SegmentRepair {
     }
 
     /// Repairs the first page of some keys and removes it from them.
-    private void repairPage(SessionClient client, List<KeyRange> keys) throws ReplicaSyncException {
+    ///
+    /// @param isScreening whether to leave out cold data at first (see the package)
+    private void repairPage(SessionClient client, List<KeyRange> keys, boolean isScreening)
+            throws ReplicaSyncException {
         List<KeyRange> first = keys.subList(0, Math.min(PAGE_RANGES_MAX, keys.size()));
         List<KeyRange> page = List.copyOf(first);
+        int flags = isScreening ? Wire.SCREENING : 0;
         List<Scan> scans =
-                scan(client, nodes.stream().filter(ReplicaNode::isSelf).toList(), page, true);
+                scan(
+                        client,
+                        nodes.stream().filter(ReplicaNode::isSelf).toList(),
+                        page,
+                        flags | Wire.LEADING);
         byte[] end = scans.getFirst().end;
         List<ReplicaNode> unscanned = nodes.stream().filter(node -> !node.isSelf()).toList();
         while (!unscanned.isEmpty()) {
-            List<Scan> latest = scan(client, unscanned, before(page, end), false);
+            List<Scan> latest = scan(client, unscanned, before(page, end), flags);
             byte[] earlier =
                     latest.stream()
                             .map(scan -> scan.end)
@@ -256,18 +277,27 @@ public final class SegmentRepair {
                                     scans.stream().noneMatch(scan -> scan.node.equals(node)))
                             .toList();
         }
-        compare(client, scans, before(page, end));
+        NavigableSet<KeyRange> differing = differences(client, scans);
+        if (isScreening) {
+            List<KeyRange> suspects = union(differing);
+            while (!suspects.isEmpty()) {
+                requireNotCancelled();
+                repairPage(client, suspects, false);
+            }
+        } else if (!differing.isEmpty()) {
+            exchange(client, differing, before(page, end));
+        }
         first.clear();
         keys.addAll(0, from(page, end));
     }
 
     private List<Scan> scan(
-            SessionClient client, List<ReplicaNode> on, List<KeyRange> page, boolean isLeading)
+            SessionClient client, List<ReplicaNode> on, List<KeyRange> page, int flags)
             throws ReplicaSyncException {
         ByteWriter request = client.request(Wire.SCAN).writeLong(nowSeconds);
         request.writeLong(segment.table().options().gcGraceSeconds());
         // The coordinator and the others read in turn, so each needs twice the rate.
-        request.writeLong(2 * mode.bytesPerSecond()).writeByte(isLeading ? 1 : 0);
+        request.writeLong(2 * mode.bytesPerSecond()).writeByte(flags);
         request.writeVarint(page.size());
         for (KeyRange range : page) {
             Wire.writeKey(range.start, request);
@@ -312,7 +342,7 @@ public final class SegmentRepair {
         return Arrays.compareUnsigned(key, other) < 0;
     }
 
-    private void compare(SessionClient client, List<Scan> scans, List<KeyRange> page)
+    private static NavigableSet<KeyRange> differences(SessionClient client, List<Scan> scans)
             throws ReplicaSyncException {
         RowTree local = client.localSession().tree();
         NavigableSet<KeyRange> differing = new TreeSet<>(KEY_ORDER);
@@ -322,9 +352,26 @@ public final class SegmentRepair {
                 new TreeDescent(client, local, scan.node, differing::add).run(scan.rootHash);
             }
         }
-        if (differing.isEmpty()) {
-            return;
+        return differing;
+    }
+
+    /// Joins only ranges that overlap: a gap between two differences may hold any amount of cold data.
+    private static List<KeyRange> union(NavigableSet<KeyRange> ranges) {
+        List<KeyRange> joined = new ArrayList<>();
+        for (KeyRange next : ranges) {
+            if (joined.isEmpty() || isBefore(joined.getLast().end, next.start)) {
+                joined.add(next);
+            } else if (isBefore(joined.getLast().end, next.end)) {
+                joined.add(new KeyRange(joined.removeLast().start, next.end, false));
+            }
         }
+        return joined;
+    }
+
+    private void exchange(
+            SessionClient client, NavigableSet<KeyRange> differing, List<KeyRange> page)
+            throws ReplicaSyncException {
+        RowTree local = client.localSession().tree();
         counters.rows().addAndGet(differing.size());
         RowExchange exchange =
                 environment

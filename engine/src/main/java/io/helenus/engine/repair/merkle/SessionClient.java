@@ -50,6 +50,10 @@ final class SessionClient {
     /// @return the responses, in the order of the nodes
     List<ByteBuffer> call(List<ReplicaNode> nodes, ByteWriter request) throws ReplicaSyncException {
         List<Call> calls = send(nodes, request);
+        if (request.array()[0] == Wire.OPEN) {
+            // Or the CLOSE after one failure could overtake another OPEN, whose session would stay.
+            calls.forEach(call -> waiter.await(call::isOver));
+        }
         List<ByteBuffer> responses = new ArrayList<>();
         for (Call call : calls) {
             waiter.await(call::isOver);

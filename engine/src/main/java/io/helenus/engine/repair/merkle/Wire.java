@@ -17,7 +17,11 @@ final class Wire {
 
     // Flags of OPEN.
     static final int READS_ALL = 1;
-    static final int EXCLUDES_COLD = 2;
+    static final int TRUSTS_COLD = 2;
+
+    // Flags of SCAN.
+    static final int LEADING = 1;
+    static final int SCREENING = 2;
 
     // The argument of COMMIT.
     static final int UNCHANGED = 0;

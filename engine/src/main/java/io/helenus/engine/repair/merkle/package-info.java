@@ -10,6 +10,7 @@
 /// | `RepairServer` | replica | holds the open sessions and dispatches their requests |
 /// | `ReplicaSession` | replica | serves the requests of one session |
 /// | `PageScanner` | replica | reads one page and hashes its canonical content |
+/// | `ColdExclusion`, `ColdObjectChecks` | replica | what a screening scan leaves out; whether the store has the cold objects |
 /// | `RowTree` | replica | the Merkle tree of one page |
 /// | `Wire`, `RepairCounters`, `RepairEnvironment` | both | encoding, progress counters, dependencies |
 ///
@@ -25,8 +26,9 @@
 /// 3. `CHILDREN`, `ROWS`: where root hashes differ, the coordinator descends the trees level by level, down to single rows.
 /// 4. The coordinator reads the differing rows from all replicas, with all their tombstones, and writes to each replica
 ///    what it is missing (`RowExchange`). These are ordinary writes, so they update views and indexes.
-/// 5. After the last page, `PREPARE`: each replica fsyncs, and confirms that it has lost no rows and that the range has
-///    exactly these replicas. A replica that has restarted no longer has the session, which fails it.
+/// 5. After the last page, `PREPARE`: each replica fsyncs, and confirms that it has lost no rows, that the store has its
+///    cold objects, and that the range has exactly these replicas. A replica that has restarted no longer has the session,
+///    which fails it.
 /// 6. `COMMIT`: each replica records the verification. If one misses it, the next repair compares all rows.
 ///
 /// # Canonical content
@@ -41,15 +43,27 @@
 ///
 /// # Cold storage
 ///
-/// An automatic repair of a table with `cold_storage` must not download it. Each replica scans only some of its data
-/// (`ColdExclusion`), but always all local SSTables that are unverified. Equal hashes therefore still prove that the
-/// others have that data, and a spurious difference only costs a step 4, which reads the rows from all SSTables.
+/// Repair must not download cold data that has not changed. Hashes of single SSTables cannot show that, because replicas
+/// flush and compact differently. The last verification can: if all replicas report the same one, they all still have
+/// the data that it covers, since a replica that loses rows forgets its verifications. Each page is then compared twice:
 ///
-/// To avoid spurious differences, all replicas cut at the same timestamp, the option's horizon, and not at the bounds of
-/// their SSTables. A replica with an unverified SSTable that reaches below the horizon cuts only at those bounds.
+/// 1. A *screening* scan leaves out the verified data of old time windows (`ColdExclusion`), and nothing that is
+///    unverified. Equal hashes therefore prove that the other replicas have the unverified data. That includes tombstones
+///    and expired cells older than `gc_grace_seconds`: the argument above does not hold, as the data they shadow is unread.
+/// 2. The rows that differ are compared again, as steps 2 to 4 describe, in all SSTables. Only this downloads anything. An
+///    old tombstone is delivered only if it shadows something, so replicas do not pass it back and forth.
 ///
-/// Cold SSTables were verified with the replicas of their time. A range that has gained a replica since its last
-/// verification is therefore scanned in full, once: after `assassinate`, nothing has been streamed to that replica.
+/// A spurious difference in the screening costs only a download. To avoid those, all replicas cut at the same timestamp,
+/// the option's horizon, and not at the bounds of their SSTables. A replica with an unverified SSTable that reaches below
+/// the horizon cuts only at those bounds.
+///
+/// Without a common verification there is no screening, and the segment is read in full, once: its range has gained a
+/// replica, or a replica has lost rows or missed a `COMMIT`.
+///
+/// `PREPARE` asks the store for the size of each cold object in the ranges. If the store is unavailable, nothing is
+/// verified. A missing or damaged object is reported as corruption, which [io.helenus.engine.healing] repairs.
+///
+/// Below feature level 6, an automatic repair only screens, and its verification does not cover cold SSTables.
 ///
 /// # Messages
 ///
@@ -58,8 +72,8 @@
 ///
 /// | operation | request | response |
 /// |---|---|---|
-/// | 0 `OPEN` | table id; list of host ids; list of (left, right: i64); u8 flags: 1 full, 2 without cold data (from feature level 4); i64 age in ns from which a memtable is flushed | i64 each: clock in seconds, ns since the last truncation, fingerprint of the last verification or 0, bytes read; u8 1 if a list of changed tokens (i64) follows |
-/// | 1 `SCAN` | i64 each: now in seconds, `gc_grace_seconds`, bytes per second or 0; u8 1 from the coordinator to itself; list of (start key, end key) | i64 root hash, i64 bytes read, key at which the page ends (empty if it is complete) |
+/// | 0 `OPEN` | table id; list of host ids; list of (left, right: i64); u8 flags: 1 full, 2 screen every scan (feature levels 4 and 5); i64 age in ns from which a memtable is flushed | i64 each: clock in seconds, ns since the last truncation, fingerprint of the last verification or 0, bytes read; u8 1 if a list of changed tokens (i64) follows |
+/// | 1 `SCAN` | i64 each: now in seconds, `gc_grace_seconds`, bytes per second or 0; u8 flags: 1 from the coordinator to itself, 2 screening (from feature level 6); list of (start key, end key) | i64 root hash, i64 bytes read, key at which the page ends (empty if it is complete) |
 /// | 2 `CHILDREN` | list of nodes (`n`) | for each the hashes of its first three children (i64); the fourth follows from the sum |
 /// | 3 `ROWS` | list of (node, list of the coordinator's leaf hashes: i64) | for each a list of the indexes (`n`) of the hashes that the replica lacks, and a list of its other leaves (key; end key, empty for a row) |
 /// | 4 `PREPARE` | u8 1 to fsync | u8 1 if the verification may be recorded |

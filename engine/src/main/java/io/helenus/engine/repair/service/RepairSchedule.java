@@ -35,7 +35,8 @@ final class RepairSchedule {
     /// Unverified ranges wait at most this long: the table is new or its replicas have just changed.
     private static final long UNVERIFIED_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-    /// The longest wait of a range with an unverified SSTable that is old enough for cold storage.
+    /// The longest wait of a range with an unverified SSTable that is old enough for cold storage, or with a cold one
+    /// whose object could not be checked.
     private static final long COLD_MILLIS = TimeUnit.SECONDS.toMillis(20);
 
     private static final long BYTES_PER_SECOND_MIN = 4 << 20;
@@ -179,15 +180,25 @@ final class RepairSchedule {
         long now = environment.nowMillis();
         boolean hasUnverified = false;
         List<SSTable> old = awaitingColdStorage(table, store, now);
+        List<SSTable> unreachable =
+                store.sstables().stream()
+                        .filter(file -> server.coldObjects().lastFailure(file) != null)
+                        .toList();
         for (ReplicatedRange range : environment.topology().sharedRanges(table.keyspace())) {
-            for (VerifiedRange part : store.verification().of(List.of(range))) {
+            for (VerifiedRange part : environment.topology().verifications(store, List.of(range))) {
                 if (!part.isVerified()
                         && (state.unverifiedSinceMillis == 0
                                 || state.unverifiedSinceMillis > now)) {
                     state.unverifiedSinceMillis = now;
                 }
                 hasUnverified |= !part.isVerified();
-                consider(due, range, part, now, old.stream().anyMatch(part::lacks));
+                consider(
+                        due,
+                        range,
+                        part,
+                        now,
+                        old.stream().anyMatch(part::lacks)
+                                || unreachable.stream().anyMatch(part::overlaps));
             }
         }
         state.unverifiedSinceMillis = hasUnverified ? state.unverifiedSinceMillis : 0;
@@ -207,11 +218,11 @@ final class RepairSchedule {
     }
 
     private void consider(
-            Due due, ReplicatedRange range, VerifiedRange part, long now, boolean holdsBackMove) {
+            Due due, ReplicatedRange range, VerifiedRange part, long now, boolean isUrgent) {
         long interval = intervalMillis(due.table);
         int rank = range.replicas().indexOf(environment.topology().self());
         long delay = part.isVerified() ? interval / 2 : Math.min(interval / 2, UNVERIFIED_MILLIS);
-        delay = holdsBackMove ? Math.min(delay, COLD_MILLIS) : delay;
+        delay = isUrgent ? Math.min(delay, COLD_MILLIS) : delay;
         long since = part.isVerified() ? part.verifiedAtMillis() : due.state.unverifiedSinceMillis;
         // A time in the future means that the clock was set back.
         long lateMillis =

@@ -137,7 +137,7 @@ public final class RepairService {
     private boolean isVerifiedSince(Segment segment, long millis, boolean isFull) {
         TableStore store = environment.storage().table(segment.table().id());
         return store != null
-                && store.verification().of(segment.ranges()).stream()
+                && environment.topology().verifications(store, segment.ranges()).stream()
                         .allMatch(part ->
                                 (isFull ? part.fullAtMillis() : part.verifiedAtMillis()) >= millis);
     }
@@ -339,7 +339,9 @@ public final class RepairService {
             for (TableSchema table : RepairSchedule.tables(state)) {
                 TableStore store = environment.storage().table(table.id());
                 if (store != null) {
-                    all.add(TableRepairStatus.of(environment, state, table, store));
+                    all.add(
+                            TableRepairStatus.of(
+                                    environment, server.coldObjects(), state, table, store));
                 }
             }
         }

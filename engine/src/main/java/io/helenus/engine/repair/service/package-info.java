@@ -19,7 +19,8 @@
 /// verification, which leaves the other half for the work. The range's first replica repairs it. The others are due a
 /// little later each, so they take over if the first one has automatic repair disabled. Nodes do not coordinate otherwise:
 /// two repairs of one range are wasteful but correct. A range waits while it has a pending replica or one that is down.
-/// A range is due after 20 s if an SSTable waits for its verification to move to cold storage.
+/// A range is due after 20 s if an SSTable waits for its verification to move to cold storage, or the last check of
+/// a cold object failed.
 ///
 /// # Resuming
 ///

@@ -19,15 +19,12 @@ import org.jspecify.annotations.Nullable;
 public final class ChangedTokens {
     private final TableStore table;
     private final int tokensMax;
-    private final boolean excludesCold;
     private final SortedSet<Long> tokens = new TreeSet<>();
     private final ByteWriter next = new ByteWriter(Long.BYTES);
     private long bytesRead;
 
     /// @param tokensMax beyond which it is cheaper to read everything
-    /// @param excludesCold whether cold SSTables count as verified, as they were when they moved
-    public ChangedTokens(TableStore table, int tokensMax, boolean excludesCold) {
-        this.excludesCold = excludesCold;
+    public ChangedTokens(TableStore table, int tokensMax) {
         this.table = table;
         this.tokensMax = tokensMax;
     }
@@ -63,7 +60,7 @@ public final class ChangedTokens {
     private boolean addFiles(VerifiedRange range, List<SSTable> sstables) {
         byte[] start = keyAfter(range.left()).toArray();
         for (SSTable sstable : sstables) {
-            if (range.lacks(sstable) && !(excludesCold && sstable.isCold())) {
+            if (range.lacks(sstable)) {
                 try (RowCursor cursor =
                         new SSTableCursor()
                                 .open(

@@ -15,7 +15,7 @@ public final class PurgeLimits {
     private final long[] rights;
 
     /// @param ranges ascending; tokens outside of them need no verification
-    PurgeLimits(List<VerifiedRange> ranges) {
+    public PurgeLimits(List<VerifiedRange> ranges) {
         this.ranges = ranges;
         rights = ranges.stream().mapToLong(VerifiedRange::right).toArray();
     }

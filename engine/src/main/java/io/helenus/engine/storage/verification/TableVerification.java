@@ -49,6 +49,10 @@ public final class TableVerification {
         if (content == null) {
             return;
         }
+        if (sstables.isEmpty() && !content.arrivals().isEmpty()) {
+            file.delete(); // the SSTables may have been lost together with the manifest
+            return;
+        }
         synchronized (table.viewLock()) {
             lastArrival = content.lastArrival();
         }
@@ -93,13 +97,10 @@ public final class TableVerification {
     }
 
     /// Divides ranges into parts with one verification each, or none.
-    public List<VerifiedRange> of(List<ReplicatedRange> ranges) {
-        return ranges().of(ranges);
-    }
-
-    /// Whether one of the ranges has gained a replica since its last verification.
-    public boolean hasNewReplica(List<ReplicatedRange> ranges) {
-        return ranges.stream().anyMatch(ranges()::hasNewReplica);
+    ///
+    /// @param needsCold whether only verifications count that cover cold SSTables
+    public List<VerifiedRange> of(List<ReplicatedRange> ranges, boolean needsCold) {
+        return ranges().of(ranges, needsCold);
     }
 
     private VerifiedRanges ranges() {
@@ -109,16 +110,17 @@ public final class TableVerification {
                 : VerifiedRanges.NONE;
     }
 
-    /// @param ranges ascending: those whose tombstones must be verified before they are purged
-    public PurgeLimits purgeLimits(List<ReplicatedRange> ranges) {
-        return ranges.isEmpty() ? PurgeLimits.NONE : new PurgeLimits(of(ranges));
-    }
-
     /// Records that all replicas of some ranges durably have what this node had at a mark. Does nothing if the mark is
     /// no longer current.
     ///
     /// @param isFull whether the repair has read all rows
-    public void record(List<ReplicatedRange> ranges, Mark mark, long repairId, boolean isFull)
+    /// @param coversCold see [VerifiedRange#coversCold]
+    public void record(
+            List<ReplicatedRange> ranges,
+            Mark mark,
+            long repairId,
+            boolean isFull,
+            boolean coversCold)
             throws IOException {
         List<UUID> replicas = ranges.getFirst().replicas().stream().sorted().toList();
         synchronized (table.fileLock()) {
@@ -130,7 +132,7 @@ public final class TableVerification {
                             ? ranges.stream()
                                     .map(each -> VerifiedRange.none(each.left(), each.right()))
                                     .toList()
-                            : of(ranges);
+                            : of(ranges, false);
             update(
                     mark,
                     verified.stream()
@@ -142,7 +144,8 @@ public final class TableVerification {
                                             mark.arrival(),
                                             repairId,
                                             mark.atMillis(),
-                                            isFull ? mark.atMillis() : old.fullAtMillis()))
+                                            isFull ? mark.atMillis() : old.fullAtMillis(),
+                                            coversCold && old.coversCold()))
                             .toList());
             save();
         }
@@ -157,7 +160,7 @@ public final class TableVerification {
             }
             update(
                     mark,
-                    of(ranges).stream()
+                    of(ranges, false).stream()
                             .filter(VerifiedRange::isVerified)
                             .map(old ->
                                     new VerifiedRange(
@@ -167,7 +170,8 @@ public final class TableVerification {
                                             mark.arrival(),
                                             old.repairId(),
                                             mark.atMillis(),
-                                            old.fullAtMillis()))
+                                            old.fullAtMillis(),
+                                            old.coversCold()))
                             .toList());
             if (mark.atMillis() - savedAtMillis >= SAVE_MILLIS) {
                 save();
@@ -192,6 +196,25 @@ public final class TableVerification {
         }
     }
 
+    /// A change that makes the verifications lapse once.
+    @FunctionalInterface
+    public interface Removal {
+        void run() throws IOException;
+    }
+
+    /// Removes an SSTable and keeps the verifications. The caller must have restored all of its verified content. A
+    /// crash in between loses them, which is safe.
+    public void keepAcross(Removal removal) throws IOException {
+        State before = state;
+        removal.run();
+        synchronized (table.fileLock()) {
+            if (state.lapses() == before.lapses() + 1 && state.ranges().all().isEmpty()) {
+                state = new State(before.ranges(), state.lapses(), before.truncatedAtMicros());
+                persist();
+            }
+        }
+    }
+
     /// Saves the arrivals that compactions have passed on since the last repair. Under the table's file lock.
     public void saveAtClose() {
         if (!ranges().all().isEmpty()) {
@@ -199,6 +222,15 @@ public final class TableVerification {
                 save();
             } catch (IOException _) {
                 // The older file is still true. The next repair reads the SSTables that it lacks.
+            }
+        }
+    }
+
+    /// Makes the verification of the current SSTables survive a crash. A cold SSTable that lost it would be downloaded.
+    public void persist() throws IOException {
+        synchronized (table.fileLock()) {
+            if (!table.isClosed() && !ranges().all().isEmpty()) {
+                save();
             }
         }
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class VerificationFile {
     public static final String NAME = "verified";
     private static final int MAGIC = 0x48564552;
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int BYTES_MAX = 256 << 20;
 
     /// Identifies an SSTable.
@@ -62,13 +62,15 @@ public final class VerificationFile {
         if (length < 4 * Long.BYTES || in.getInt(length) != checksum(in.array(), length)) {
             throw new IOException(path + " has a wrong checksum");
         }
-        if (in.getInt() != MAGIC || in.getInt() != VERSION || !uuid(in).equals(table)) {
+        int magic = in.getInt();
+        int version = in.getInt();
+        if (magic != MAGIC || version < 1 || version > VERSION || !uuid(in).equals(table)) {
             throw new IOException(path + " belongs to another table or release");
         }
-        return decode(in);
+        return decode(in, version);
     }
 
-    private static Content decode(ByteBuffer in) {
+    private static Content decode(ByteBuffer in, int version) {
         long truncatedAt = in.getLong();
         long lastArrival = in.getLong();
         Map<FileKey, Arrivals> arrivals = new LinkedHashMap<>();
@@ -89,7 +91,8 @@ public final class VerificationFile {
                                         in.getLong(),
                                         in.getLong(),
                                         in.getLong(),
-                                        in.getLong()));
+                                        in.getLong(),
+                                        version > 1 && in.get() != 0));
         return new Content(truncatedAt, lastArrival, arrivals, VerifiedRanges.NONE.with(ranges));
     }
 
@@ -144,6 +147,7 @@ public final class VerificationFile {
             out.writeInt(sets.indexOf(range.replicas()));
             out.writeLong(range.mark()).writeLong(range.repairId());
             out.writeLong(range.verifiedAtMillis()).writeLong(range.fullAtMillis());
+            out.writeByte(range.coversCold() ? 1 : 0);
         }
         return out;
     }

@@ -11,6 +11,7 @@ import java.util.UUID;
 /// @param repairId the same on all replicas
 /// @param verifiedAtMillis when the last repair began, by this node's clock
 /// @param fullAtMillis when the last repair began that read all rows
+/// @param coversCold false if a repair below feature level 6, which took cold SSTables on trust, may have contributed
 public record VerifiedRange(
         long left,
         long right,
@@ -18,13 +19,14 @@ public record VerifiedRange(
         long mark,
         long repairId,
         long verifiedAtMillis,
-        long fullAtMillis) {
+        long fullAtMillis,
+        boolean coversCold) {
 
     /// The mark of tokens that are not verified: before every arrival.
     static final long NO_MARK = -1;
 
     static VerifiedRange none(long left, long right) {
-        return new VerifiedRange(left, right, List.of(), NO_MARK, 0, 0, 0);
+        return new VerifiedRange(left, right, List.of(), NO_MARK, 0, 0, 0, true);
     }
 
     public boolean isVerified() {
@@ -33,11 +35,15 @@ public record VerifiedRange(
 
     /// Whether an SSTable has data in this range that the verification does not cover.
     public boolean lacks(SSTable sstable) {
-        return sstable.arrivals().hasAnyAfter(mark) && ChangedTokens.overlaps(sstable, left, right);
+        return sstable.arrivals().hasAnyAfter(mark) && overlaps(sstable);
+    }
+
+    public boolean overlaps(SSTable sstable) {
+        return ChangedTokens.overlaps(sstable, left, right);
     }
 
     VerifiedRange part(long from, long to) {
         return new VerifiedRange(
-                from, to, replicas, mark, repairId, verifiedAtMillis, fullAtMillis);
+                from, to, replicas, mark, repairId, verifiedAtMillis, fullAtMillis, coversCold);
     }
 }

@@ -40,12 +40,15 @@ final class VerifiedRanges {
 
     /// Divides ranges into parts with one verification each. A part has none if it was never verified, or not with all
     /// of its current replicas.
-    List<VerifiedRange> of(List<ReplicatedRange> ranges) {
+    ///
+    /// @param needsCold whether only verifications count that cover cold SSTables
+    List<VerifiedRange> of(List<ReplicatedRange> ranges, boolean needsCold) {
         List<VerifiedRange> parts = new ArrayList<>();
         for (ReplicatedRange range : ranges) {
             long from = range.left();
             for (VerifiedRange known : overlapping(byRight, range.left(), range.right())) {
-                if (known.replicas().containsAll(range.replicas())) {
+                if (known.replicas().containsAll(range.replicas())
+                        && (known.coversCold() || !needsCold)) {
                     if (known.left() > from) {
                         parts.add(VerifiedRange.none(from, known.left()));
                         from = known.left();
@@ -60,12 +63,6 @@ final class VerifiedRanges {
             }
         }
         return parts;
-    }
-
-    /// Whether a part of a range was last verified without one of its current replicas.
-    boolean hasNewReplica(ReplicatedRange range) {
-        return overlapping(byRight, range.left(), range.right()).stream()
-                .anyMatch(known -> !known.replicas().containsAll(range.replicas()));
     }
 
     private static List<VerifiedRange> overlapping(

@@ -23,23 +23,27 @@
 /// arrival, and a tombstone counts as verified if it is older than that of every arrival after the mark.
 ///
 /// A verification does not count for a range that has gained a replica since. All verifications of a table *lapse* when
-/// the node loses rows: by a truncation, or when a damaged SSTable is discarded.
+/// the node loses rows: by a truncation, or when a damaged SSTable is discarded. They also lapse if the table opens
+/// without any of its SSTables. A table with cold SSTables keeps them when healing has restored all verified content.
+///
+/// Below feature level 6, automatic repair takes cold SSTables on trust. From that level on, such a verification, and one
+/// in a file of version 1, does not count for a table with the option `cold_storage`.
 ///
 /// # The file `verified`
 ///
-/// It is in the table's directory and is replaced atomically after a repair and at shutdown. Losing it is safe: without
-/// it nothing is verified, and an SSTable that it does not list is a new arrival. Integers are big-endian; a list is a
-/// u32 count and the items.
+/// It is in the table's directory and is replaced atomically after a repair, before an SSTable moves to cold storage,
+/// and at shutdown. Losing it is safe: without it nothing is verified, and an SSTable that it does not list is a new
+/// arrival. Integers are big-endian; a list is a u32 count and the items.
 ///
 /// | field | type | meaning |
 /// |---|---|---|
-/// | magic, version | 4 bytes, u32 | `HVER`, 1; any other file is ignored |
+/// | magic, version | 4 bytes, u32 | `HVER`, 1 or 2; any other file is ignored |
 /// | table | 16 bytes | its id |
 /// | truncated | i64 | the table's last truncation; the file is ignored after another one |
 /// | arrival | i64 | the last arrival number |
 /// | SSTables | list | generation: i64; CRC32C of the SSTable: u32; list of (arrival number, earliest deletion time: i64) |
 /// | replica sets | list | list of host ids, 16 bytes each |
-/// | ranges | list | left, right: i64; index of the replica set: u32; mark, repair id, verified at, fully compared at: i64 |
+/// | ranges | list | left, right: i64; index of the replica set: u32; mark, repair id, verified at, fully compared at: i64; from version 2, u8 1 if it covers cold SSTables |
 /// | crc | u32 | CRC32C of the preceding bytes |
 @NullMarked
 package io.helenus.engine.storage.verification;
