@@ -255,7 +255,7 @@ public final class Node implements AutoCloseable {
         ViewCheckService checks = newViewChecks(coordinator, tables, definitions);
         QueryProcessor queries = newProcessor(opened, tables, coordinator, cluster, metrics);
         processor = queries;
-        transactions = coordinator.transactions();
+        transactions = parts.add("transactions", coordinator.transactions());
         opened.prepared().restore(queries);
         opened.timestamps().continueIn(queries);
         parts.add("timestamps", () -> opened.timestamps().save(queries));

@@ -11,6 +11,7 @@ import io.helenus.engine.placement.PlacementUpdater;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -80,6 +81,12 @@ final class NodeReplicas implements GossipListener, ClusterEpochs {
     public int featureLevel() {
         ClusterState state = cluster.current();
         return state == null ? FeatureLevel.INITIAL : state.featureLevel();
+    }
+
+    @Override
+    public boolean hasTable(UUID id) {
+        ClusterState state = cluster.current();
+        return state != null && state.schema().table(id) != null;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.helenus.engine.paxos;
 
+import io.helenus.engine.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.TableStore;
@@ -32,9 +33,21 @@ public final class LocalRegisters implements AutoCloseable {
         this.nowSeconds = nowSeconds;
     }
 
+    /// @throws ReplicaFormatException if the row is malformed
     public Copy read(PaxosKey key) {
-        return copy(
-                rows.read(paxos, context, key.table(), key.partition(), ReadMode.FILL, nowSeconds));
+        try {
+            return copy(
+                    rows.read(
+                            paxos,
+                            context,
+                            key.table(),
+                            key.partition(),
+                            ReadMode.FILL,
+                            nowSeconds));
+        } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+            throw new ReplicaFormatException(
+                    "A ballot or proposal is malformed: " + e.getMessage());
+        }
     }
 
     private static Copy copy(PaxosState state) {
@@ -61,11 +74,18 @@ public final class LocalRegisters implements AutoCloseable {
                 RowCursor cursor =
                         view.cursor(start, 0, start.length, null, 0, 0, false, ReadMode.SCAN)) {
             while (cursor.next() != RowCursor.Kind.END) {
-                if (cursor.kind() == RowCursor.Kind.ROW
-                        && !copy(rows.state(cursor, nowSeconds)).isSettled()) {
+                if (cursor.kind() == RowCursor.Kind.ROW && !isSettled(cursor)) {
                     watchList.proposed(PaxosStateRow.key(cursor), RegisterRequest.NO_PRIORITY);
                 }
             }
+        }
+    }
+
+    private boolean isSettled(RowCursor row) {
+        try {
+            return copy(rows.state(row, nowSeconds)).isSettled();
+        } catch (IndexOutOfBoundsException | IllegalArgumentException _) {
+            return false; // recovery reports it when it reads the row
         }
     }
 

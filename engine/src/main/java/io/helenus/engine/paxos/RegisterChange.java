@@ -2,6 +2,7 @@ package io.helenus.engine.paxos;
 
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The value of a proposal that replaces a partition's register, and may write to the partition in the same commit log
@@ -46,6 +47,7 @@ public record RegisterChange(byte[] value, boolean isHeld, boolean isSynced, byt
         }
         byte[] bytes = proposal.change();
         int end = VALUE_AT + ByteWriter.getInt(bytes, 2);
+        Objects.checkFromToIndex(VALUE_AT, end, bytes.length);
         return new RegisterChange(
                 Arrays.copyOfRange(bytes, VALUE_AT, end),
                 (bytes[1] & HELD) != 0,

@@ -16,6 +16,7 @@ import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.placement.ReplicaSet;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.WriteOrigin;
+import io.helenus.engine.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replica.protocol.WritePayload;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import java.util.List;
@@ -257,14 +258,14 @@ public final class RegisterRequest {
         }
         List<Promise> promises = round.answers();
         Step step = proposer.promised(promises);
-        register = Register.BLANK;
         int granted = 0;
         for (Promise promise : promises) {
-            Register copy = promise.state().register();
-            if ((isPeek || promise.isGranted()) && copy.version() > register.version()) {
-                register = copy;
-            }
             granted += promise.isGranted() ? 1 : 0;
+        }
+        boolean isCurrent = chooseRegister(promises);
+        if (!isPeek && (step == Step.DECIDE ? !isCurrent : wouldSpreadUndecodable(step))) {
+            fail(undecodable());
+            return;
         }
         if (isPeek) {
             hasUnfinished = step == Step.BACK_OFF;
@@ -280,6 +281,52 @@ public final class RegisterRequest {
             rows = merger;
         }
         take(step);
+    }
+
+    /// Takes the latest copy that can be decoded.
+    ///
+    /// @return false if an undecodable copy may be later
+    private boolean chooseRegister(List<Promise> promises) {
+        register = Register.BLANK;
+        long undecodable = 0;
+        for (Promise promise : promises) {
+            Register copy = promise.state().register();
+            if ((!isPeek && !promise.isGranted()) || copy.version() <= register.version()) {
+                continue;
+            }
+            if (session.isDecodable(copy.value())) {
+                register = copy;
+            } else {
+                // Paxos wrote no value there after the replica's last commit.
+                Ballot committed = promise.state().committed();
+                long latest =
+                        committed.isNone()
+                                ? copy.version()
+                                : Math.min(copy.version(), committed.micros());
+                undecodable = Math.max(undecodable, latest);
+            }
+        }
+        return register.version() >= undecodable;
+    }
+
+    /// Finishing an undecodable proposal would replace the intact copies.
+    private boolean wouldSpreadUndecodable(Step step) {
+        if (step != Step.PROPOSE && step != Step.COMMIT) {
+            return false;
+        }
+        try {
+            RegisterChange earlier = RegisterChange.of(proposer.proposal());
+            return earlier != null && !session.isDecodable(earlier.value());
+        } catch (IndexOutOfBoundsException _) {
+            return true;
+        }
+    }
+
+    private CqlException undecodable() {
+        String message =
+                "the transaction state in system.paxos of %s%s is corrupt, and no replica of the quorum has an intact copy; see the replicas' logs"
+                        .formatted(key, table == null ? "" : " (" + table.store() + ")");
+        return calls.failures().ofWrite(new ReplicaFormatException(message), LEVEL, WriteType.CAS);
     }
 
     private boolean hasFailed(PaxosRound round) {

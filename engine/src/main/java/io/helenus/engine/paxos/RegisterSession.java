@@ -1,24 +1,35 @@
 package io.helenus.engine.paxos;
 
-import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.coordinator.request.ResponseWaiter;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /// Runs [RegisterRequest]s concurrently on the thread that creates it, which blocks, until a deadline.
 public final class RegisterSession {
     private final PaxosRequests paxos;
     private final long deadlineNanos;
-    private final BlockingWaiter waiter = new BlockingWaiter();
+    private final Predicate<byte[]> isDecodable;
+    private final ResponseWaiter waiter;
 
-    public RegisterSession(PaxosRequests paxos, long timeoutNanos) {
+    RegisterSession(
+            PaxosRequests paxos,
+            Predicate<byte[]> isDecodable,
+            ResponseWaiter waiter,
+            long timeoutNanos) {
+        this.isDecodable = isDecodable;
+        this.waiter = waiter;
         this.paxos = paxos;
         deadlineNanos = paxos.nanoTime().getAsLong() + timeoutNanos;
     }
 
     PaxosRequests paxos() {
         return paxos;
+    }
+
+    boolean isDecodable(byte[] value) {
+        return isDecodable.test(value);
     }
 
     public ResponseWaiter waiter() {

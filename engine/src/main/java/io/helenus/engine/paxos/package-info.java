@@ -24,6 +24,7 @@
 /// | `PaxosCommit` | the write that commits a decided proposal |
 /// | `PaxosKey`, `Register`, `RegisterChange` | an instance, its register, and a proposal that changes the register |
 /// | `RegisterRequest`, `RegisterSession` | read or update one register; run several such requests on one thread |
+/// | `RegisterSessions` | opens those sessions, and ends their waits when the node closes |
 /// | `RegisterWatchList`, `LocalRegisters` | the registers that an acceptor has to check, and its copies of them |
 ///
 /// # The phases of an LWT
@@ -73,13 +74,14 @@
 /// - A request that changes nothing does not cancel a proposal that only a minority has accepted.
 /// - A commit that only changes the register may be sent without an fsync or a wait, as the accepted proposal is durable.
 /// - A node that is alone runs the phases against its own acceptor, and a register outlives its table.
+/// - An undecodable copy is ignored if another promise has one that is as late; otherwise the request fails.
 /// - An acceptor refuses the prepare of a request while an older one waits for the register.
 ///
 /// # Contention and threads
 ///
 /// Prepare and propose go to a bare quorum, and to the other replicas if it has not responded within 20 ms. A node
 /// serialises its own requests for a partition ([io.helenus.engine.replica.PartitionLocks]), so only different coordinators
-/// contend. A preempted coordinator backs off for a random time and retries, for at most `cas_contention_timeout` in total.
+/// contend. A request waits at most `cas_contention_timeout` for that lock. A preempted coordinator backs off for a random time and retries, for at most `cas_contention_timeout` in total.
 ///
 /// A request continues after each round on the event loop that received it. It moves to a virtual thread only if it must
 /// read more than the promises carried.

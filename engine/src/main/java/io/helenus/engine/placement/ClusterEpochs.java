@@ -1,6 +1,7 @@
 package io.helenus.engine.placement;
 
 import io.helenus.engine.cluster.FeatureLevel;
+import java.util.UUID;
 
 /// The epoch of the cluster metadata (schema and membership) that this node has reached. Any thread.
 public interface ClusterEpochs {
@@ -28,6 +29,11 @@ public interface ClusterEpochs {
     /// The cluster's [FeatureLevel] at [#epoch].
     default int featureLevel() {
         return FeatureLevel.CURRENT;
+    }
+
+    /// Whether the schema at [#epoch] has a table, even if this node could not open it.
+    default boolean hasTable(UUID id) {
+        return false;
     }
 
     /// Up to which another node must have followed as well if its requests are to be served: those of one that is

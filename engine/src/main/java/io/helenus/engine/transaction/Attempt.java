@@ -62,7 +62,7 @@ final class Attempt {
         home = members.getLast();
         others = members.subList(0, members.size() - 1);
         members.forEach(member -> member.mayBeLocked = false);
-        changes = new AttemptChanges(services, session, new Lock(lease(home), home.address));
+        changes = new AttemptChanges(services, session, newLock(home));
     }
 
     AttemptChanges changes() {
@@ -156,8 +156,16 @@ final class Attempt {
         if (isRepeated(member, state) || state.holder() != null) {
             return null;
         }
+        if (id.number() <= state.fence() && plan.isTableHome(member)) {
+            end = end == null ? new Fenced(state.fence()) : end;
+            return null;
+        }
         member.mayBeLocked = true;
-        return state.heldBy(new Lock(lease(member), home.address)).toChange();
+        return state.heldBy(newLock(member)).toChange();
+    }
+
+    private Lock newLock(Member member) {
+        return new Lock(lease(member), home.address, plan.homes());
     }
 
     /// Another request may have finished the lock that an earlier try proposed.
@@ -212,6 +220,7 @@ final class Attempt {
         if (isRepeated(home, state) || state.holder() != null) {
             return null;
         }
+        plan.requireCurrentTables();
         home.rows = home.request.rows();
         Pending proposed = evaluate(register, state);
         pending = proposed;
@@ -237,7 +246,11 @@ final class Attempt {
                 others.isEmpty() || writes.stream().allMatch(Holder.Write::isEmpty)
                         ? null
                         : new CommitRecord(
-                                lease(home), timestamp, now, writes.subList(0, others.size()));
+                                lease(home),
+                                timestamp,
+                                now,
+                                writes.subList(0, others.size()),
+                                plan.homes());
         PartitionState next = state.committed(id, timestamp, own.receipt()).heldBy(record);
         RegisterChange change = next.toChange(own.mutation());
         plan.requireSize(change.value().length + change.mutation().length);

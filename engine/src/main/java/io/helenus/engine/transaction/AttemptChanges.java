@@ -38,7 +38,7 @@ final class AttemptChanges {
     static ChangeHold.Resolver resolver(TransactionServices services) {
         return subject -> {
             if (PartitionStateCodec.decode(subject).holder() instanceof Lock held) {
-                boolean _ = new Completion(services, services.newSession()).decide(held);
+                new Completion(services, services.newSession()).decide(held);
             }
         };
     }

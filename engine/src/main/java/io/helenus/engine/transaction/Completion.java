@@ -42,29 +42,50 @@ final class Completion {
 
     /// Ends the attempt that holds a partition: finishes it if it has committed, and aborts it otherwise.
     void recover(PartitionAddress held, Holder holder) {
-        switch (holder) {
-            case CommitRecord record -> {
-                requireEpoch(record);
-                finish(held, record);
-            }
-            case Lock lock -> {
-                if (!decide(lock)) {
-                    run(List.of(release(held, lock.attempt(), Event.ABORTED)));
-                }
+        requireEpoch(holder);
+        if (holder instanceof CommitRecord record) {
+            finish(held, record);
+            return;
+        }
+        decide(holder);
+        run(List.of(release(held, holder.attempt(), Event.ABORTED)));
+    }
+
+    /// Finishes an attempt if it has a commit record, and otherwise keeps it from committing.
+    void decide(Holder holder) {
+        requireEpoch(holder);
+        decide(
+                holder,
+                holder instanceof Lock lock && lock.homes().isEmpty()
+                        ? List.of(lock.home())
+                        : homesOf(holder));
+    }
+
+    private void decide(Holder holder, List<PartitionAddress> homes) {
+        for (PartitionAddress home : homes) {
+            CommitRecord record =
+                    hasEnded(home, holder)
+                            ? peek(home, holder.attempt())
+                            : fence(home, holder.attempt());
+            if (record != null) {
+                finish(home, record);
+                return;
             }
         }
     }
 
-    /// Finishes the attempt of a lock if it has a commit record, and otherwise keeps it from committing.
-    ///
-    /// @return whether it had a record
-    boolean decide(Lock lock) {
-        requireEpoch(lock);
-        CommitRecord record = fence(lock);
-        if (record != null) {
-            finish(lock.home(), record);
+    private static List<PartitionAddress> homesOf(Holder holder) {
+        return holder.homes().stream().map(TableHome::address).toList();
+    }
+
+    /// Whether the incarnation of a partition's table has ended. Always false for a holder without table homes.
+    boolean hasEnded(PartitionAddress address, Holder holder) {
+        for (TableHome home : holder.homes()) {
+            if (home.table().equals(address.key().table())) {
+                return services.hasEnded(home);
+            }
         }
-        return record != null;
+        return false;
     }
 
     /// A table that this node does not know yet would count as dropped.
@@ -74,28 +95,80 @@ final class Completion {
         }
     }
 
-    /// Makes sure that an attempt cannot commit any more.
+    /// Makes sure that an attempt cannot commit in a home any more. A table home loses the attempt's lock for that.
     ///
-    /// @return its record, if it has committed and is not finished
-    private @Nullable CommitRecord fence(Lock lock) {
-        AttemptId attempt = lock.attempt();
-        PartitionState home =
-                update(
-                        lock.home(),
-                        state ->
-                                state.isHeldBy(attempt) || state.fence() >= attempt.number()
-                                        ? null
-                                        : state.fencing(attempt).toChange());
-        return home != null
-                        && home.isHeldBy(attempt)
-                        && home.holder() instanceof CommitRecord record
+    /// @return its record, if it has committed there and is not finished
+    private @Nullable CommitRecord fence(PartitionAddress home, AttemptId attempt) {
+        return recordOf(attempt, update(home, state -> fencing(state, attempt), null));
+    }
+
+    /// Looks for a committed record in an ended incarnation, and does not insist. It finishes no proposal: the Paxos state
+    /// of a dropped table does not follow range movements, so a new quorum might revive one that has lost.
+    private @Nullable CommitRecord peek(PartitionAddress home, AttemptId attempt) {
+        RegisterRequest request = request(home, table(home));
+        if (request == null) {
+            return null;
+        }
+        request.peek(RegisterRequest.NO_PRIORITY);
+        session.await(List.of(request));
+        return recordOf(attempt, PartitionState.of(request.register()));
+    }
+
+    private static @Nullable CommitRecord recordOf(
+            AttemptId attempt, @Nullable PartitionState state) {
+        return state != null
+                        && state.isHeldBy(attempt)
+                        && state.holder() instanceof CommitRecord record
                 ? record
                 : null;
     }
 
-    private void finish(PartitionAddress home, CommitRecord record) {
-        apply(record, true);
-        run(List.of(release(home, record.attempt(), Event.RECOVERED)));
+    private static @Nullable RegisterChange fencing(PartitionState state, AttemptId attempt) {
+        if (state.isHeldBy(attempt)) {
+            return state.holder() instanceof Lock
+                    ? state.fencing(attempt).heldBy(null).toChange()
+                    : null;
+        }
+        return state.fence() >= attempt.number() ? null : state.fencing(attempt).toChange();
+    }
+
+    private void finish(PartitionAddress home, CommitRecord found) {
+        CommitRecord record = confirm(found);
+        if (record != null) {
+            apply(record, true);
+        }
+        removeRecords(home, found, Event.RECOVERED);
+    }
+
+    /// Makes a commit final: writes the table homes one after another, each with a copy of the record.
+    ///
+    /// @return the record with the writes that are left; null if recovery has ended the attempt, either way
+    @Nullable CommitRecord confirm(CommitRecord record) {
+        AttemptId attempt = record.attempt();
+        CommitRecord rest = record.without(address -> hasEnded(address, record));
+        for (Write next = rest.nextHome(); next != null; next = rest.nextHome()) {
+            Write write = next;
+            CommitRecord copy = rest.copyFor(write.address());
+            PartitionState before =
+                    update(write.address(), state -> confirming(state, write, copy), Event.APPLIED);
+            if (before != null && before.mayHaveAborted(attempt)) {
+                List<PartitionAddress> homes = homesOf(record);
+                decide(record, homes.subList(homes.indexOf(write.address()) + 1, homes.size()));
+                return null;
+            }
+            rest = copy;
+        }
+        return rest;
+    }
+
+    private static @Nullable RegisterChange confirming(
+            PartitionState state, Write write, CommitRecord copy) {
+        if (!state.isHeldBy(copy.attempt()) || state.holder() instanceof CommitRecord) {
+            return null;
+        }
+        return state.committed(copy.attempt(), copy.timestamp(), write.receipt())
+                .heldBy(copy.writes().isEmpty() ? null : copy)
+                .toChange(write.mutation());
     }
 
     /// Writes and unlocks the partitions that a committed transaction still has locked.
@@ -128,9 +201,19 @@ final class Completion {
         run(steps);
     }
 
-    /// Only after [#apply] has returned.
-    void removeRecord(PartitionAddress home, AttemptId attempt) {
-        run(List.of(release(home, attempt, Event.RECORD_REMOVED)));
+    /// Removes a record and its copies. Only after [#apply] has returned, or [#confirm] has returned null.
+    ///
+    /// @param home where the record was found
+    void removeRecords(PartitionAddress home, CommitRecord record, Event event) {
+        List<Step> steps = new ArrayList<>(List.of(release(home, record.attempt(), event)));
+        CommitRecord rest = record.without(address -> hasEnded(address, record));
+        for (Write next = rest.nextHome(); next != null; next = rest.nextHome()) {
+            rest = rest.copyFor(next.address());
+            if (!rest.writes().isEmpty()) {
+                steps.add(release(next.address(), record.attempt(), null));
+            }
+        }
+        run(steps);
     }
 
     /// Only for an attempt that has no proposal to commit in progress.
@@ -145,24 +228,30 @@ final class Completion {
                 event);
     }
 
+    /// Commits a register's current value again, which replaces a replica's undecodable copy.
+    void rewrite(PartitionAddress address) {
+        var _ = update(address, PartitionState::toChange, null);
+    }
+
     /// Finishes any proposal in progress.
     ///
     /// @return null if the keyspace has been dropped
     @Nullable PartitionState read(PartitionAddress address) {
-        return update(address, _ -> null);
+        return update(address, _ -> null, null);
     }
 
     /// @return the state before the transition; null if the keyspace has been dropped
     private @Nullable PartitionState update(
             PartitionAddress address,
-            Function<PartitionState, @Nullable RegisterChange> transition) {
+            Function<PartitionState, @Nullable RegisterChange> transition,
+            @Nullable Event event) {
         RegisterRequest request = request(address, table(address));
-        run(List.of(new Step(request, transition, null)));
+        run(List.of(new Step(request, transition, event)));
         return request == null ? null : PartitionState.of(request.register());
     }
 
     private @Nullable ReplicatedTable table(PartitionAddress address) {
-        return services.environment().tables().apply(address.key().table());
+        return services.table(address.key().table());
     }
 
     private @Nullable RegisterRequest request(

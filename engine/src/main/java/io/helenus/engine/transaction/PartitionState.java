@@ -28,8 +28,10 @@ public record PartitionState(
         return register.version() == 0 ? BLANK : PartitionStateCodec.decode(register.value());
     }
 
+    /// Whether the rows may be about to change, or have a write whose commit is not known to be final.
     boolean isLocked() {
-        return holder instanceof Holder.Lock;
+        return holder instanceof Holder.Lock
+                || holder instanceof Holder.CommitRecord record && record.nextHome() != null;
     }
 
     boolean isHeldBy(AttemptId attempt) {
@@ -38,6 +40,11 @@ public record PartitionState(
 
     boolean hasCommitted(AttemptId attempt) {
         return recent.contains(attempt.nonce());
+    }
+
+    /// For a table home that an attempt has locked: whether recovery may have removed the lock without the write.
+    boolean mayHaveAborted(AttemptId attempt) {
+        return fence >= attempt.number() && !isHeldBy(attempt) && !hasCommitted(attempt);
     }
 
     /// Whether [#recent] has every transaction that has committed since an earlier state.

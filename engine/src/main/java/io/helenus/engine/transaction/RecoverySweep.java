@@ -1,6 +1,7 @@
 package io.helenus.engine.transaction;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.paxos.LocalRegisters;
 import io.helenus.engine.paxos.PaxosKey;
 import io.helenus.engine.paxos.PaxosStateRow;
@@ -10,13 +11,17 @@ import io.helenus.engine.paxos.RegisterWatchList;
 import io.helenus.engine.paxos.RegisterWatchList.Idle;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.replica.WriteOrigin;
+import io.helenus.engine.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replica.protocol.WritePayload;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.transaction.TransactionStatistics.Event;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -36,6 +41,7 @@ final class RecoverySweep {
     private static final long IDLE_NANOS = 1_000_000_000;
     private static final long LOG_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int WORKERS_MAX = 32;
+    private static final int REPORTED_MAX = 1_000;
 
     /// Less than the shortest TTL of Paxos state.
     private static final long SCAN_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -43,7 +49,8 @@ final class RecoverySweep {
     /// A register that is not settled on this replica.
     ///
     /// @param holders in the committed and the accepted value
-    private record Suspect(Idle register, LocalRegisters.Copy copy, List<Holder> holders) {}
+    private record Suspect(
+            Idle register, LocalRegisters.Copy copy, List<Holder> holders, boolean isUndecodable) {}
 
     private final TransactionServices services;
     private final RegisterWatchList watchList;
@@ -51,7 +58,12 @@ final class RecoverySweep {
     private final AtomicBoolean isScanning = new AtomicBoolean();
     private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
     private final Set<PaxosKey> inProgress = ConcurrentHashMap.newKeySet(); // never iterated
+    private final Set<PaxosKey> reported = ConcurrentHashMap.newKeySet(); // never iterated
     private final AtomicInteger workers = new AtomicInteger();
+
+    /// At the start. The node may have crashed before it noted their use, and the mode may have been switched off since.
+    private final boolean hadTransactionalTable;
+
     private volatile long scannedPlacement = -1;
     private volatile long scannedNanos;
     private volatile boolean isUseNoted;
@@ -62,6 +74,7 @@ final class RecoverySweep {
         this.services = services;
         watchList = services.paxos().server().watchList();
         isUseNoted = wasUsedBefore();
+        hadTransactionalTable = hasTransactionalTable();
     }
 
     /// A node that has never had a transactional table starts no task at all.
@@ -78,7 +91,7 @@ final class RecoverySweep {
     }
 
     boolean hasUsedRegisters() {
-        return isUseNoted;
+        return isUseNoted || hadTransactionalTable;
     }
 
     void start() {
@@ -88,8 +101,7 @@ final class RecoverySweep {
         }
         long placement = services.environment().replicas().version();
         if (placement != scannedPlacement || services.nanoTime() - scannedNanos > SCAN_NANOS) {
-            if (isUseNoted
-                    || services.storage().tables().stream().anyMatch(this::isTransactional)) {
+            if (hasUsedRegisters() || hasTransactionalTable()) {
                 runAlone(isScanning, () -> scan(paxos, placement));
             } else {
                 scanned(placement);
@@ -139,6 +151,10 @@ final class RecoverySweep {
         }
     }
 
+    private boolean hasTransactionalTable() {
+        return services.storage().tables().stream().anyMatch(this::isTransactional);
+    }
+
     private boolean isTransactional(TableStore store) {
         ReplicatedTable table = services.environment().tables().apply(store.name().id());
         return table != null && table.isTransactional();
@@ -156,19 +172,13 @@ final class RecoverySweep {
         noteUse();
         try (LocalRegisters registers = open(paxos)) {
             for (Idle register : watchList.idle(IDLE_NANOS)) {
-                LocalRegisters.Copy copy = registers.read(register.key());
-                if (copy.isSettled()) {
+                try {
+                    check(register, registers.read(register.key()), logsRecords);
+                } catch (ReplicaFormatException e) {
+                    report(register.key(), e);
                     watchList.settled(register);
-                    continue;
-                }
-                if (logsRecords
-                        && PartitionState.of(copy.committed()).holder()
-                                instanceof Holder.CommitRecord) {
-                    writeLocally(LocalRegisters.rewrite(register.key(), copy.committed()));
-                }
-                Suspect suspect = new Suspect(register, copy, holders(copy));
-                if (isOverdue(suspect) && inProgress.add(register.key())) {
-                    suspects.add(suspect);
+                } catch (RuntimeException e) { // it must not hide the registers after it
+                    warn(register.key().toString(), e);
                 }
             }
         }
@@ -176,6 +186,49 @@ final class RecoverySweep {
             workers.incrementAndGet();
             services.environment().queued().execute(this::work);
         }
+    }
+
+    private void check(Idle register, LocalRegisters.Copy copy, boolean logsRecords) {
+        Suspect suspect;
+        try {
+            suspect = new Suspect(register, copy, holders(copy), false);
+        } catch (ReplicaFormatException e) {
+            report(register.key(), e);
+            queue(new Suspect(register, copy, List.of(), true));
+            return;
+        }
+        if (copy.isSettled()) {
+            watchList.settled(register);
+            return;
+        }
+        if (logsRecords
+                && PartitionState.of(copy.committed()).holder() instanceof Holder.CommitRecord) {
+            writeLocally(LocalRegisters.rewrite(register.key(), copy.committed()));
+        }
+        if (isOverdue(suspect)) {
+            queue(suspect);
+        }
+    }
+
+    private void queue(Suspect suspect) {
+        if (inProgress.add(suspect.register().key())) {
+            suspects.add(suspect);
+        }
+    }
+
+    private void report(PaxosKey key, ReplicaFormatException cause) {
+        if (reported.size() >= REPORTED_MAX || !reported.add(key)) {
+            return;
+        }
+        services.statistics().add(Event.UNDECODABLE);
+        byte[] partition = key.partition();
+        LOG.error(
+                "Cannot decode the transaction state in system.paxos with row_key = 0x{} and cf_id = {}: {}. It is"
+                        + " replaced with another replica's copy if one is intact; otherwise requests for this partition"
+                        + " fail (see TRANSACTIONS.md)",
+                HexFormat.of().formatHex(partition, RowKeys.PARTITION_KEY_OFFSET, partition.length),
+                key.table(),
+                cause.getMessage());
     }
 
     private static List<Holder> holders(LocalRegisters.Copy copy) {
@@ -231,6 +284,15 @@ final class RecoverySweep {
         }
         PartitionAddress address = new PartitionAddress(keyspace, key);
         Completion completion = new Completion(services, services.newSession());
+        if (suspect.isUndecodable()) {
+            heal(completion, address);
+            return;
+        }
+        for (Holder seen : suspect.holders()) {
+            if (completion.hasEnded(address, seen)) { // before the read can revive a lost proposal
+                completion.decide(seen);
+            }
+        }
         PartitionState state = completion.read(address);
         Holder holder = state == null ? null : state.holder();
         if (holder != null
@@ -242,6 +304,18 @@ final class RecoverySweep {
         Register stale = suspect.copy().committed();
         if (stale.isHeld()) {
             writeLocally(LocalRegisters.deletion(key, stale, services.calls().nowSeconds()));
+        }
+    }
+
+    /// Without an intact copy it gives up until the next scan. Too few replicas are a reason to retry.
+    private void heal(Completion completion, PartitionAddress address) {
+        try {
+            completion.rewrite(address);
+        } catch (CqlException e) {
+            if (e.code() != ErrorCode.WRITE_FAILURE) {
+                throw e;
+            }
+            LOG.debug("The undecodable transaction state of {} was not replaced", address.key(), e);
         }
     }
 

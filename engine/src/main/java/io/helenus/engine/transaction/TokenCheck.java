@@ -1,6 +1,7 @@
 package io.helenus.engine.transaction;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.paxos.PaxosKey;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
@@ -9,12 +10,16 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// Maps a request token to the register that stores its [Receipt]: that of a partition whose key is the token's hash, in
-/// the first of the transaction's tables. The partition has no rows. Immutable.
+/// Maps a request token to the registers that store its [Receipt]: those of a partition without rows whose key is the
+/// token's hash. The hash includes the table's incarnation, so a receipt ends with it. Immutable.
 final class TokenCheck {
     private static final Duration RETENTION = Duration.ofMinutes(10);
 
@@ -22,17 +27,32 @@ final class TokenCheck {
             Comparator.comparing(ReplicatedTable::keyspace)
                     .thenComparing(table -> table.store().name().table());
 
-    private final Participant participant;
+    private final Map<PaxosKey, Participant> participants = new TreeMap<>();
     private final byte[] fingerprint;
 
-    /// @param others at least one
-    TokenCheck(RequestToken token, List<Participant> others) {
-        ReplicatedTable table = others.stream().map(Participant::table).min(BY_NAME).orElseThrow();
-        byte[] key = sha256(token.token());
+    /// @param tables of the transaction; at least one
+    /// @param isInEachTable whether each table gets the receipt, so that it outlives any of them. Otherwise the first
+    ///     one by name does
+    TokenCheck(RequestToken token, Collection<ReplicatedTable> tables, boolean isInEachTable) {
+        byte[] hash = sha256(token.token());
+        for (ReplicatedTable table :
+                isInEachTable ? tables : List.of(Collections.min(tables, BY_NAME))) {
+            Participant participant =
+                    new Participant(table, partition(hash, table.incarnation()), null);
+            participants.put(Member.keyOf(participant), participant);
+        }
+        fingerprint = sha256(token.request());
+    }
+
+    private static byte[] partition(byte[] hash, long incarnation) {
+        byte[] key =
+                incarnation == 0
+                        ? hash
+                        : sha256(
+                                new ByteWriter().writeBytes(hash).writeLong(incarnation).toArray());
         ByteWriter partition = new ByteWriter();
         RowKeys.writePartition(partition, Murmur3Token.of(key, 0, key.length), key, 0, key.length);
-        participant = new Participant(table, partition.toArray(), null);
-        fingerprint = sha256(token.request());
+        return partition.toArray();
     }
 
     private static byte[] sha256(byte[] bytes) {
@@ -43,12 +63,12 @@ final class TokenCheck {
         }
     }
 
-    Participant participant() {
-        return participant;
+    Collection<Participant> participants() {
+        return participants.values();
     }
 
-    boolean isOf(Member member) {
-        return member.key().equals(Member.keyOf(participant));
+    boolean isOf(PaxosKey key) {
+        return participants.containsKey(key);
     }
 
     Receipt receipt(byte[] result, long nowMicros) {

@@ -1,26 +1,33 @@
 package io.helenus.engine.transaction;
 
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.PaxosKey;
 import io.helenus.engine.paxos.RegisterSession;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.transaction.Holder.Write;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// A transaction with its partitions in lock order, and the checks of its limits. One thread.
 final class TransactionPlan {
     private final TransactionServices services;
     private final Transaction transaction;
-    private final SortedMap<PaxosKey, Member> members = new TreeMap<>();
+    private final SortedMap<PaxosKey, Member> members;
+    private final List<TableHome> homes;
     private final @Nullable TokenCheck token;
 
     /// @throws CqlException if it has too many partitions, or too few replicas of one are up
@@ -29,20 +36,69 @@ final class TransactionPlan {
         this.services = services;
         this.transaction = transaction;
         List<Participant> participants = transaction.participants();
-        participants.forEach(participant -> add(participant, session));
+        Map<UUID, ReplicatedTable> tables = new TreeMap<>();
+        participants.forEach(each -> tables.put(each.table().id(), each.table()));
+        boolean hasHomes =
+                tables.size() > 1
+                        && services.environment().epochs().featureLevel() >= FeatureLevel.SIX;
         RequestToken given = transaction.token();
+        token =
+                given == null || tables.isEmpty()
+                        ? null
+                        : new TokenCheck(given, tables.values(), hasHomes);
+        members = token != null && hasHomes ? new TreeMap<>(tokensFirst(token)) : new TreeMap<>();
+        participants.forEach(participant -> add(participant, session));
         if (members.size() > Transactions.PARTITIONS_MAX
                 && (!transaction.isReadOnly() || given != null)) {
             throw CqlException.invalid(
                     "The transaction has %d partitions, but at most %d are allowed"
                             .formatted(members.size(), Transactions.PARTITIONS_MAX));
         }
-        token = given == null || members.isEmpty() ? null : new TokenCheck(given, participants);
         if (token != null) {
-            add(token.participant(), session);
+            token.participants().forEach(participant -> add(participant, session));
         }
         for (Member member : members.values()) {
             int _ = member.request.requireQuorum();
+        }
+        homes = hasHomes ? homesOf(tables) : List.of();
+    }
+
+    /// A table home is written before the commit is final, so it must not be one that gets the receipt.
+    private static Comparator<PaxosKey> tokensFirst(TokenCheck token) {
+        return Comparator.comparing((PaxosKey key) -> !token.isOf(key))
+                .thenComparing(Comparator.naturalOrder());
+    }
+
+    private List<TableHome> homesOf(Map<UUID, ReplicatedTable> tables) {
+        Map<UUID, TableHome> byTable = new LinkedHashMap<>();
+        for (Member member : members.reversed().values()) {
+            byTable.computeIfAbsent(
+                    member.key().table(),
+                    id ->
+                            new TableHome(
+                                    member.address,
+                                    Objects.requireNonNull(tables.get(id)).incarnation()));
+        }
+        return List.copyOf(byTable.values());
+    }
+
+    /// See [Holder#homes].
+    List<TableHome> homes() {
+        return homes;
+    }
+
+    boolean isTableHome(Member member) {
+        return homes.stream().anyMatch(home -> home.address().equals(member.address));
+    }
+
+    /// The locks in a table whose incarnation has ended protect nothing.
+    ///
+    /// @throws CqlException if one of several tables has been dropped or truncated since the statement was bound
+    void requireCurrentTables() {
+        for (TableHome home : homes) {
+            if (services.hasEnded(home)) {
+                throw services.tableEnded(home);
+            }
         }
     }
 
@@ -68,7 +124,7 @@ final class TransactionPlan {
     }
 
     boolean isToken(Member member) {
-        return token != null && token.isOf(member);
+        return token != null && token.isOf(member.key());
     }
 
     TransactionResult replay(Receipt receipt) {
@@ -87,7 +143,7 @@ final class TransactionPlan {
                     new Write(
                             member.address,
                             mutations.getOrDefault(member.key(), PartitionState.NO_MUTATION),
-                            token != null && token.isOf(member)
+                            token != null && token.isOf(member.key())
                                     ? token.receipt(evaluation.result(), nowMicros)
                                     : null));
         }

@@ -9,9 +9,13 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.paxos.PaxosRequests;
 import io.helenus.engine.paxos.RegisterSession;
+import io.helenus.engine.paxos.RegisterSessions;
+import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.storage.StorageEngine;
 import java.util.Map;
 import java.util.Queue;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// The dependencies that all transactions of a node share. Any thread.
 ///
@@ -20,6 +24,7 @@ record TransactionServices(
         StorageEngine storage,
         CoordinatorEnvironment environment,
         PaxosRequests paxos,
+        RegisterSessions sessions,
         TransactionStatistics statistics,
         Queue<ReadExecutor> idleReaders) {
     /// A transaction makes three Paxos decisions in a row before it responds.
@@ -43,7 +48,33 @@ record TransactionServices(
 
     /// For the calling thread.
     RegisterSession newSession() {
-        return new RegisterSession(paxos, timeoutNanos());
+        return sessions.open(timeoutNanos());
+    }
+
+    /// @return null if the table has been dropped
+    /// @throws CqlException if this node could not open it, and so has to leave it to other nodes
+    @Nullable ReplicatedTable table(UUID id) {
+        ReplicatedTable table = environment.tables().apply(id);
+        if (table == null && environment.epochs().hasTable(id)) {
+            throw error(
+                    ErrorCode.WRITE_TIMEOUT, 0, "Table %s is not open on this node".formatted(id));
+        }
+        return table;
+    }
+
+    /// Whether this node knows that a table has been dropped, truncated or restored since a transaction began.
+    boolean hasEnded(TableHome home) {
+        ReplicatedTable table = table(home.table());
+        return table == null || table.incarnation() > home.incarnation();
+    }
+
+    /// Like [#timeout], after which a client may retry as well.
+    CqlException tableEnded(TableHome home) {
+        return error(
+                ErrorCode.WRITE_TIMEOUT,
+                0,
+                "The transaction was not applied: its table %s in keyspace %s was dropped or truncated meanwhile"
+                        .formatted(home.table(), home.address().keyspace()));
     }
 
     /// The error for a transaction that has not committed and never will.

@@ -29,7 +29,9 @@ public final class TransactionStatistics {
         /// Recovery finished a committed transaction.
         RECOVERED,
         /// Recovery aborted an attempt.
-        ABORTED
+        ABORTED,
+        /// Recovery found a register on this replica that it cannot decode.
+        UNDECODABLE
     }
 
     private final AtomicLongArray counts = new AtomicLongArray(Event.values().length);

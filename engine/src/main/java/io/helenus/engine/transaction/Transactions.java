@@ -8,17 +8,19 @@ import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.horizon.ChangeHold;
 import io.helenus.engine.paxos.PaxosRequests;
 import io.helenus.engine.paxos.RegisterSession;
+import io.helenus.engine.paxos.RegisterSessions;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.transaction.Holder.CommitRecord;
 import io.helenus.engine.transaction.TransactionStatistics.Event;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Executes the transactions that this node coordinates. Any thread.
-public final class Transactions {
+public final class Transactions implements AutoCloseable {
     /// Of a transaction that writes.
     public static final int PARTITIONS_MAX = 100;
 
@@ -41,6 +43,7 @@ public final class Transactions {
                         storage,
                         environment,
                         paxos,
+                        new RegisterSessions(paxos, PartitionStateCodec::isDecodable),
                         new TransactionStatistics(),
                         new ConcurrentLinkedQueue<>());
         sweep = new RecoverySweep(services);
@@ -55,9 +58,8 @@ public final class Transactions {
     public TransactionResult execute(Transaction transaction) {
         RequestDeadline deadline = RequestDeadline.current();
         RegisterSession session =
-                new RegisterSession(
-                        services.paxos(),
-                        deadline == null ? services.timeoutNanos() : deadline.nanosLeft());
+                services.sessions()
+                        .open(deadline == null ? services.timeoutNanos() : deadline.nanosLeft());
         try {
             TransactionPlan plan = new TransactionPlan(services, session, transaction);
             if (!plan.needsLocks()) {
@@ -173,22 +175,32 @@ public final class Transactions {
             }
         }
 
-        /// The transaction has committed whatever happens here, and its locks keep readers from seeing the old rows.
+        /// Once the commit is final, the transaction has succeeded whatever happens here: its locks keep readers from seeing
+        /// the old rows.
         private void apply(Attempt attempt, CommitRecord record) {
             PartitionAddress home = attempt.home();
+            boolean isFinal = record.nextHome() == null;
             try {
                 Completion completion = new Completion(services, services.newSession());
                 if (attempt.isCommitMissing()) {
                     var _ = completion.read(home);
                 }
-                completion.apply(record, false);
+                CommitRecord rest = completion.confirm(record);
+                if (rest == null) {
+                    throw new CancellationException("Another node has finished or aborted it");
+                }
+                isFinal = true;
+                completion.apply(rest, false);
             } catch (RuntimeException e) {
                 LOG.debug("Applying transaction {} is left to recovery", record.attempt(), e);
                 attempt.changes().end(false);
-                return;
+                if (isFinal) {
+                    return;
+                }
+                throw services.unknown(e);
             }
             attempt.changes().end(true);
-            cleanUp(completion -> completion.removeRecord(home, record.attempt()));
+            cleanUp(completion -> completion.removeRecords(home, record, Event.RECORD_REMOVED));
         }
 
         private void unlockLater(Attempt attempt) {
@@ -219,6 +231,12 @@ public final class Transactions {
     /// Recovers transactions that their coordinators have left. To be called every second or so; does not wait.
     public void recover() {
         sweep.start();
+    }
+
+    /// Fails the transactions that are waiting, and all later ones. Their timers and responses end with the node.
+    @Override
+    public void close() {
+        services.sessions().close();
     }
 
     /// Whether this node has ever had a transactional table, so that [#recover] may find work even if it has none now.

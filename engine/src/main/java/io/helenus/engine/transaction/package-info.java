@@ -14,13 +14,13 @@
 /// | `TransactionPlan`, `Member` | the participants in lock order; limits |
 /// | `Attempt` | locks and commits |
 /// | `AttemptChanges` | gives the writes one time in their change feeds, and holds the horizons below it ([io.helenus.engine.horizon]) |
-/// | `Completion` | applies, unlocks, removes the commit record, and aborts |
+/// | `Completion` | confirms, applies, unlocks, removes the commit record, and aborts |
 /// | `ConflictWait`, `LocalQueue` | waiting for other coordinators, and for this one's earlier transactions |
 /// | `OptimisticRead` | a read-only transaction without locks |
 /// | `TransactionSnapshot` | the reads and the write timestamp of an evaluation |
 /// | `TokenCheck`, `Receipt` | request tokens |
 /// | `RecoverySweep` | finds what dead coordinators have left on this replica |
-/// | `PartitionState`, `Holder`, `PartitionAddress`, `AttemptId`, `PartitionStateCodec` | a register's value and its format |
+/// | `PartitionState`, `Holder`, `TableHome`, `PartitionAddress`, `AttemptId`, `PartitionStateCodec` | a register's value and its format |
 /// | `TransactionServices`, `TransactionStatistics` | shared dependencies; metrics |
 ///
 /// # An attempt
@@ -61,9 +61,27 @@
 /// proposes the same value. Otherwise the nonces of the last eight commits tell it the outcome. The client gets
 /// `CAS_WRITE_UNKNOWN` only if these do not reach back far enough, or the home's quorum is lost.
 ///
-/// Recovery discards the mutations of tables that have been dropped, or truncated since the commit. If the home's table is
-/// dropped, its record still serves the other tables. If its keyspace is dropped, the record is lost, and partitions that
-/// were not yet written are only unlocked.
+/// A register that a replica cannot decode is reported once, and committed again from another replica's copy.
+///
+/// # Several tables
+///
+/// `DROP`, `TRUNCATE` and a restore end a table's incarnation at any time, and its registers may be lost with it. So each
+/// table of a transaction stores the outcome itself, in its *table home*: its last partition in lock order. Locks and
+/// records list these with the incarnations, the attempt's home first.
+///
+/// - Between steps 2 and 3, the coordinator **confirms** the commit in the other written tables, one after another. One
+///   decision replaces the table home's lock with its mutation and a copy of the record. Only then is the commit *final*: no
+///   other partition is written, no read by key sees the homes, and the client gets no acknowledgement before.
+/// - Recovery visits the table homes in the same order. From the first record that it finds, it continues like the
+///   coordinator. In a home without one, it raises the fence and removes the lock, so the commit cannot pass it later.
+/// - Both skip an ended incarnation, although recovery uses a committed record that it can still read there. Storage
+///   discards the mutations of an ended incarnation by their schema epoch.
+///
+/// A table home changes from locked to committed or aborted once, and every node passes it before the later homes and
+/// all other partitions. So if any written table survives, all nodes leave its home with the same outcome.
+///
+/// Below feature level 6 there are no table homes. The record in a dropped table then still serves the other tables, but
+/// is lost with its keyspace; a truncation is recognised by its time.
 ///
 /// # Invariants
 ///
@@ -76,8 +94,10 @@
 ///
 /// # Request tokens
 ///
-/// A token adds a participant without rows, whose key is the token's hash. The transaction's write to it is a receipt
-/// with the result. A retry finds the receipt, or waits for the lock of the original.
+/// A token adds a participant without rows to each table, whose key is a hash of the token and the table's incarnation.
+/// The transaction's write to it is a receipt with the result. A retry finds a receipt, or waits for the lock of the
+/// original. With several tables these participants are locked first, so a receipt exists only after a final commit.
+/// Below feature level 6, only the first table by name has one.
 ///
 /// # The format of a register
 ///
@@ -85,8 +105,9 @@
 ///
 /// | part | fields |
 /// |---|---|
-/// | state | u8 version (1) · i64 timestamp · i64 fence · i64 commits · u8 count · i64 nonces · receipt · holder |
-/// | receipt | u8 0 for none, or 1 · bytes fingerprint · bytes result · i64 expiry in µs |
+/// | state | u8 version (2 with table homes, otherwise 1) · i64 timestamp · i64 fence · i64 commits · u8 count · i64 nonces · receipt · holder · table homes |
+/// | table homes | only in version 2: u32 count · for each: address · i64 incarnation |
+/// | receipt | u8 0 for none, or 1 · bytes fingerprint · bytes result · i64 expiry in µs; or 2 for the same as the record's first |
 /// | holder | u8 0 for none; 1 · lease · address of the home, for a lock; 2 · lease · record |
 /// | lease | i64 attempt number · i64 nonce · bytes keyspace · i64 metadata epoch · u32 milliseconds |
 /// | record | i64 timestamp · i64 commit time in µs · u32 count · for each: address · bytes mutation · receipt |
@@ -95,7 +116,8 @@
 /// # Threads
 ///
 /// A transaction blocks the virtual thread of its request, which drives all its Paxos requests; cleanup and recovery have
-/// virtual threads of their own. Every wait ends at the transaction's deadline, three times `cas_contention_timeout`.
+/// virtual threads of their own. Every wait ends at the transaction's deadline, three times `cas_contention_timeout`, or
+/// when the node closes.
 @NullMarked
 package io.helenus.engine.transaction;
 

@@ -50,6 +50,22 @@ final class PartitionStateCodecTest {
     }
 
     @Test
+    void version2IsStable() throws IOException {
+        List<TableHome> homes =
+                List.of(new TableHome(address(1), 0), new TableHome(address(2), 21));
+        List<Write> writes =
+                List.of(
+                        new Write(address(4), new byte[0], RECEIPT),
+                        new Write(address(3), new byte[0], RECEIPT),
+                        new Write(address(2), new byte[] {4, 5, 6}, null));
+
+        assertPinned("transaction-lock-2.bin", FREE.heldBy(new Lock(LEASE, address(1), homes)));
+        assertPinned(
+                "transaction-record-2.bin",
+                FREE.heldBy(new CommitRecord(LEASE, 19, 20, writes, homes)));
+    }
+
+    @Test
     void everyTruncationIsRefused() {
         byte[] whole = PartitionStateCodec.encode(COMMITTED);
         for (int length = 0; length < whole.length; length++) {
@@ -62,9 +78,9 @@ final class PartitionStateCodecTest {
     @Test
     void aLaterVersionIsNamed() {
         byte[] bytes = PartitionStateCodec.encode(FREE);
-        bytes[0] = 2;
+        bytes[0] = 3;
         assertThatThrownBy(() -> PartitionStateCodec.decode(bytes))
                 .hasMessage(
-                        "Transaction state has format version 2, but this release reads only 1");
+                        "Transaction state has format version 3, but this release reads only up to 2");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.LocalRegisters;
 import io.helenus.engine.paxos.PaxosStateRow;
 import io.helenus.engine.paxos.RegisterSession;
@@ -12,15 +13,19 @@ import io.helenus.engine.storage.Cql;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.transaction.Holder.CommitRecord;
+import io.helenus.engine.transaction.TransactionStatistics.Event;
 import io.helenus.engine.transport.Eventually;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -198,6 +203,25 @@ final class RecoveryTest {
 
         Eventually.until("nothing is held", () -> node.transactions().watchedPartitions() == 0);
         assertThat(rows("kept")).isOne();
+    }
+
+    @Test
+    void closingTheNodeFailsAWaitingTransaction() {
+        abandon(new Inserts(false, "a", "home"), Integer.MAX_VALUE);
+        Transaction blocked = new Inserts(true, "a");
+        Transactions transactions = node.transactions();
+        FutureTask<TransactionResult> waiting =
+                new FutureTask<>(() -> transactions.execute(blocked));
+        Thread.ofVirtual().start(waiting);
+        Eventually.until(
+                "it waits for the lock", () -> transactions.statistics().count(Event.CONFLICT) > 0);
+
+        node.close();
+
+        assertThat(waiting)
+                .failsWithin(Duration.ofSeconds(20))
+                .withThrowableOfType(ExecutionException.class)
+                .withCauseInstanceOf(CqlException.class);
     }
 
     @Test

@@ -20,6 +20,7 @@ public final class AgreedSchema {
     private final BiFunction<Schema, String, SchemaTransformation> define;
     private final Simulation simulation;
     private boolean hasColumn;
+    private boolean hasDroppedKeyspace;
     private long droppedNanos = -AHEAD_NANOS;
 
     /// @param define what a statement changes of a schema
@@ -57,7 +58,21 @@ public final class AgreedSchema {
 
     /// @throws io.helenus.engine.cluster.InvalidTransformationException if the cluster refuses it
     public void apply(String statement) {
+        hasDroppedKeyspace |= statement.startsWith("DROP KEYSPACE");
         agreed.apply(new ClusterTransformation.ChangeSchema(define.apply(latest(), statement)));
+    }
+
+    /// Commits a `TRUNCATE` without waiting for any node.
+    public void truncate(String keyspace, String table) {
+        agreed.apply(
+                new ClusterTransformation.ChangeSchema(
+                        new SchemaTransformation.TruncateTable(
+                                keyspace, table, latest().epoch() + 1)));
+    }
+
+    /// Whether a change of the schema may have made a statement invalid with this message.
+    boolean explains(String message) {
+        return message.contains(COLUMN) || hasDroppedKeyspace && message.endsWith("does not exist");
     }
 
     /// Whether each node has made the last change, running or not.

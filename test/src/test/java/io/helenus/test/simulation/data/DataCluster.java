@@ -400,7 +400,7 @@ public final class DataCluster {
         public void failed(CqlException why) {
             cluster.simulation.say(
                     () -> "#%d fails: %s %s".formatted(number, why.code(), why.getMessage()));
-            boolean isOfSchema = String.valueOf(why.getMessage()).contains(AgreedSchema.COLUMN);
+            boolean isOfSchema = cluster.schema.explains(String.valueOf(why.getMessage()));
             if (why.code() == ErrorCode.INVALID && !isOfSchema
                     || why.code() == ErrorCode.SERVER_ERROR) {
                 throw cluster.simulation.failure(

@@ -1,5 +1,11 @@
 package io.helenus.test.simulation.data.transaction;
 
+import static io.helenus.engine.coordinator.ConsistencyLevel.QUORUM;
+
+import io.helenus.test.simulation.data.Answer;
+import io.helenus.test.simulation.data.DataNode;
+import io.helenus.test.simulation.data.Query;
+import io.helenus.test.simulation.data.QuietReader;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,6 +22,21 @@ record ListRow(String table, int p, int c) {
             "CREATE TABLE wide (p int, c int, l list<int>, last int, PRIMARY KEY (p, c))";
     static final String CREATE_NARROW =
             "CREATE TABLE narrow (p int PRIMARY KEY, l list<int>, last int)";
+
+    /// A table like [#NARROW].
+    static String create(String table) {
+        return CREATE_NARROW.replace(NARROW, table);
+    }
+
+    /// The values of all lists of such a table, by a scan, which neither waits for locks nor recovers them.
+    static List<Integer> scan(QuietReader reader, DataNode node, String table) {
+        Answer answer = reader.read(node, Query.of(QUORUM, "SELECT l FROM " + table));
+        List<Integer> values = new ArrayList<>();
+        for (int row = 0; row < answer.rows().size(); row++) {
+            values.addAll(answer.list(row, 0));
+        }
+        return values;
+    }
 
     /// The rows of so many partitions in each table.
     static List<ListRow> all(int partitions) {

@@ -27,6 +27,10 @@ final class ScriptedTransaction implements Reply {
     }
 
     Query query() {
+        return query(rows, value);
+    }
+
+    static Query query(List<ListRow> rows, int value) {
         return Query.of(
                 QUORUM,
                 rows.stream()

@@ -46,6 +46,40 @@ public final class TransactionScenario implements LongConsumer {
         }
     }
 
+    /// Runs the scenario of a seed in which tables are truncated and dropped.
+    ///
+    /// @return how many transactions have committed
+    static long runWithDdl(long seed) {
+        Simulation simulation = new Simulation(seed, false);
+        DataCluster cluster = new DataCluster(simulation, SyncMode.PERIODIC, List.of(), true);
+        LifecycleClients clients = new LifecycleClients(cluster);
+        Faults faults = new Faults(cluster, true, false);
+        StepAmbush ambush = new StepAmbush(cluster);
+        clients.createTables();
+        cluster.nodes.forEach(DataNode::start);
+        awaitWhole(cluster);
+        clients.begin(2 * CLIENTS);
+        simulation.runFor(CALM_NANOS);
+        faults.begin();
+        ambush.begin();
+        simulation.after(simulation.between(0, FAULTS_NANOS), clients::dropKeyspace);
+        simulation.runFor(FAULTS_NANOS);
+        faults.end();
+        ambush.end();
+        clients.stop();
+        cluster.await("clients have their responses", 120, clients::areIdle);
+        awaitWhole(cluster);
+        cluster.await(
+                "no lock or record is left", RECOVERY_SECONDS_MAX, () -> isRecovered(cluster));
+        clients.checkEnd(new QuietReader(cluster));
+        return clients.committedTransactions();
+    }
+
+    private static void awaitWhole(DataCluster cluster) {
+        cluster.simulation.runFor(3 * SECOND); // until all have noticed the restarts
+        cluster.await("all nodes see each other", 60, cluster::isWhole);
+    }
+
     /// Whether no running node holds a lock or record.
     static boolean isRecovered(DataCluster cluster) {
         return cluster.nodes.stream()
@@ -88,7 +122,7 @@ public final class TransactionScenario implements LongConsumer {
 
         long run() {
             cluster.nodes.forEach(DataNode::start);
-            awaitWholeCluster();
+            awaitWhole(cluster);
             clients.begin(CLIENTS);
             simulation.runFor(CALM_NANOS);
             if (activates) {
@@ -107,7 +141,7 @@ public final class TransactionScenario implements LongConsumer {
             clients.stop();
             cluster.await("clients have their responses", 60, clients::areIdle);
             awaitTopology();
-            awaitWholeCluster();
+            awaitWhole(cluster);
             cluster.await(
                     "no lock or record is left", RECOVERY_SECONDS_MAX, () -> isRecovered(cluster));
             clients.checkEnd(new QuietReader(cluster));
@@ -146,11 +180,6 @@ public final class TransactionScenario implements LongConsumer {
                             (operator == null || operator.isIdle())
                                     && (changes == null || changes.areDone())
                                     && cluster.agreed.isFollowed());
-        }
-
-        private void awaitWholeCluster() {
-            simulation.runFor(3 * SECOND); // until all have noticed the restarts
-            cluster.await("all nodes see each other", 60, cluster::isWhole);
         }
     }
 }

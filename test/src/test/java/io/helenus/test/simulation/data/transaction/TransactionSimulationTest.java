@@ -57,7 +57,7 @@ final class TransactionSimulationTest {
                         6,
                         "recovery unlocks a committed transaction",
                         "transaction/Completion.java",
-                        "finish(lock.home(), record);",
+                        "finish(home, record);",
                         "record = null;"),
                 ScenarioBug.of(
                         9,
@@ -77,6 +77,16 @@ final class TransactionSimulationTest {
         System.out.printf(
                 "transactions: %d scenarios, %d commits of several writes%n", SEEDS, committed);
         assertThat(committed).isPositive();
+    }
+
+    @Tag("ci")
+    @Test
+    void truncatingAndDroppingLeaveTransactionsWhole() {
+        assertThat(
+                        LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS)
+                                .map(TransactionScenario::runWithDdl)
+                                .sum())
+                .isPositive();
     }
 
     /// The engine's source may have changed.
