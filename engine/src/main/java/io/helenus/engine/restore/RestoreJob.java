@@ -7,6 +7,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.write.ImportWriter;
+import io.helenus.engine.encryption.MissingKeyException;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.objectstore.ObjectNotFoundException;
 import io.helenus.engine.objectstore.ObjectStoreException;
@@ -183,6 +184,8 @@ final class RestoreJob {
     private static boolean isTransient(Exception failure) {
         return switch (failure) {
             case ObjectNotFoundException _, DamagedObjectException _ -> false;
+            case MissingKeyException e -> e.isTemporary();
+            case NotRestorableException e -> e.isTemporary();
             case ObjectStoreException _,
                     TransientException _,
                     ReplicaSyncException _,

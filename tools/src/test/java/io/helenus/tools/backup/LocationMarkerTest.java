@@ -60,16 +60,16 @@ final class LocationMarkerTest {
         node.execute(
                 """
                 CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1};
-                CREATE TABLE k.t (id int PRIMARY KEY, v text)
-                WITH compaction = {'class': 'TimeWindowCompactionStrategy'} AND cold_storage = {'after': '1d'}\
+                CREATE TABLE k.t (id int PRIMARY KEY, v text) WITH compression = {'enabled': false}
+                AND compaction = {'class': 'TimeWindowCompactionStrategy'} AND cold_storage = {'after': '1d'}\
                 """);
     }
 
     /// @return how many SSTables are cold afterwards
     private static long insertAndMove(BackupNode node, int id) throws AdminFailure {
         node.execute(
-                "INSERT INTO k.t (id, v) VALUES (%d, 'old') USING TIMESTAMP %d"
-                        .formatted(id, 1_600_000_000_000_000L + id * 1_000_000_000_000L));
+                "INSERT INTO k.t (id, v) VALUES (%d, '%s') USING TIMESTAMP %d"
+                        .formatted(id, "x".repeat(300_000), 1_600_000_000_000_000L + id * 1_000_000_000_000L));
         var _ = node.admin().post("/v1/flush", Json.object());
         Json.Members status = node.admin().post("/v1/cold-storage/move", Json.object());
         return status.objects("tables").getFirst().object("sstables").whole("cold");

@@ -159,11 +159,8 @@ final class StoredKeysTest {
     }
 
     @Test
-    void nodesWithDifferentKeysRestoreEachOthersArchives() throws Exception {
+    void nodesWithDifferentKeysRestoreEachOthersArchivesAndBackups() throws Exception {
         try (BackupNode first = start(0, "a")) {
-            createTable(first);
-            insert(first, 0, 20);
-            // Streaming gives this node SSTables, and the inserts give it log chunks.
             try (BackupNode _ = start(1, "b")) {
                 BackupNode.await(
                         "both nodes are normal",
@@ -173,9 +170,15 @@ final class StoredKeysTest {
                                                 .filter(line -> line.startsWith("UN"))
                                                 .count()
                                         == 2);
+                createTable(first);
+                insert(first, 0, 20);
+                var _ = first.run(0, "create --name b");
                 insert(first, 20, 40);
 
                 assertThat(restored(first, "copy")).hasSize(40);
+                first.execute("DROP TABLE k.copy; TRUNCATE k.t");
+                var _ = first.run(0, "restore --name b --table k.t");
+                assertThat(first.rows("SELECT id FROM k.t")).hasSize(20);
             }
             try (Stream<Path> files = Files.walk(directory.resolve("store"))) {
                 assertThat(files.filter(Files::isRegularFile).toList())

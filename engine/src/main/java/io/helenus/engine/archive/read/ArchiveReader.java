@@ -1,11 +1,13 @@
 package io.helenus.engine.archive.read;
 
 import io.helenus.engine.archive.format.ArchiveEvent.Definition;
+import io.helenus.engine.archive.format.ArchiveEvent.Members;
 import io.helenus.engine.archive.format.ArchiveStore;
 import io.helenus.engine.archive.format.Catalog;
 import io.helenus.engine.archive.format.Head;
 import io.helenus.engine.archive.format.ReadableCatalog;
 import io.helenus.engine.archive.format.TimelineId;
+import io.helenus.engine.encryption.MissingKeyException;
 import io.helenus.engine.objectstore.ObjectNotFoundException;
 import io.helenus.engine.objectstore.ObjectStoreException;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -15,10 +17,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -28,6 +32,9 @@ import org.jspecify.annotations.Nullable;
 /// Reads the archive of a location, and needs nothing else: the clusters that wrote it may be gone. Any thread; every
 /// method blocks.
 public final class ArchiveReader {
+    /// Without the archives of two replicas, a restore could miss a quorum write that is readable once they are up.
+    private static final int AWAITED_MEMBERS_MAX = 1;
+
     private final ArchiveStore store;
     private final ArchiveParts parts;
     private final Supplier<UUID> ownCluster;
@@ -46,7 +53,7 @@ public final class ArchiveReader {
 
     /// All tables of all clusters, also dropped ones.
     public List<ArchivedTable> tables() throws IOException {
-        return histories(new ArrayList<>()).stream().map(TableHistory::describe).toList();
+        return histories(new ArrayList<>(), new HashSet<>()).stream().map(TableHistory::describe).toList();
     }
 
     /// A cluster at a moment.
@@ -58,7 +65,7 @@ public final class ArchiveReader {
             @Nullable UUID cluster, @Nullable Instant moment, Predicate<TableSchema> selected)
             throws IOException, NotRestorableException {
         List<String> unreadable = new ArrayList<>();
-        List<ClusterHistory> all = clusters(unreadable);
+        List<ClusterHistory> all = clusters(unreadable, new HashSet<>());
         List<ClusterHistory> eligible =
                 all.stream().filter(each -> cluster == null || each.id().equals(cluster)).toList();
         try {
@@ -95,12 +102,13 @@ public final class ArchiveReader {
             throws IOException, NotRestorableException {
         long millis = moment.toEpochMilli();
         List<String> warnings = new ArrayList<>();
+        Set<UUID> awaited = new HashSet<>();
         List<Candidate> named =
-                histories(warnings).stream()
+                histories(warnings, awaited).stream()
                         .filter(history -> history.isNamed(keyspace, table))
                         .map(history -> new Candidate(history, history.describe()))
                         .toList();
-        Candidate chosen = choose(named, keyspace + "." + table, moment, warnings);
+        Candidate chosen = choose(named, keyspace + "." + table, moment, warnings, !awaited.isEmpty());
         Definition atMoment = chosen.history().definitionAt(millis).orElseThrow();
         KeyspaceSchema schema = atMoment.decode();
         TableSchema definition = Objects.requireNonNull(schema.table(table));
@@ -127,7 +135,7 @@ public final class ArchiveReader {
     }
 
     private Candidate choose(
-            List<Candidate> named, String name, Instant moment, List<String> unreadable)
+            List<Candidate> named, String name, Instant moment, List<String> unreadable, boolean isTemporary)
             throws NotRestorableException {
         long millis = moment.toEpochMilli();
         List<Candidate> own =
@@ -155,7 +163,7 @@ public final class ArchiveReader {
             reason += ". " + unreadable.getFirst();
         }
         throw new NotRestorableException(
-                "Cannot restore %s to %s: %s".formatted(name, moment, reason));
+                "Cannot restore %s to %s: %s".formatted(name, moment, reason), isTemporary);
     }
 
     private String explain(List<Candidate> named, long millis) {
@@ -186,13 +194,14 @@ public final class ArchiveReader {
         return text;
     }
 
-    private List<TableHistory> histories(List<String> unreadable) throws IOException {
-        return clusters(unreadable).stream().flatMap(cluster -> cluster.tables().stream()).toList();
+    private List<TableHistory> histories(List<String> unreadable, Set<UUID> awaited) throws IOException {
+        return clusters(unreadable, awaited).stream().flatMap(cluster -> cluster.tables().stream()).toList();
     }
 
     /// @param unreadable gets a message for each timeline that is damaged or has an unknown key, which must not hide
     ///     the others
-    private List<ClusterHistory> clusters(List<String> unreadable) throws IOException {
+    /// @param awaited gets the hosts of those timelines whose key a node that is down may have
+    private List<ClusterHistory> clusters(List<String> unreadable, Set<UUID> awaited) throws IOException {
         Map<TimelineId, Catalog> read = new LinkedHashMap<>();
         Map<TimelineId, Catalog> stored = new LinkedHashMap<>();
         List<ClusterHistory> found = new ArrayList<>();
@@ -212,6 +221,9 @@ public final class ArchiveReader {
                             && !(e instanceof ObjectNotFoundException)) {
                         throw e;
                     }
+                    if (e instanceof MissingKeyException missing && missing.isTemporary()) {
+                        awaited.add(id.host());
+                    }
                     unreadable.add(
                             "The archive of node %s cannot be read: %s"
                                     .formatted(id.host(), e.getMessage()));
@@ -219,12 +231,20 @@ public final class ArchiveReader {
             }
             List<StoredTimeline> timelines = new ArrayList<>();
             heads.forEach((id, head) -> timelines.add(timeline(id, head, read)));
-            if (!timelines.isEmpty()) {
+            if (!timelines.isEmpty() && countMembers(timelines, awaited) <= AWAITED_MEMBERS_MAX) {
                 found.add(new ClusterHistory(cluster, timelines));
             }
         }
         catalogs = stored;
         return found;
+    }
+
+    private static long countMembers(List<StoredTimeline> timelines, Set<UUID> hosts) {
+        return timelines.stream()
+                .flatMap(timeline -> timeline.catalog().events(Members.class))
+                .max(Comparator.comparingLong(Members::epoch))
+                .map(members -> members.hosts().stream().filter(hosts::contains).count())
+                .orElse(0L);
     }
 
     private Catalog readable(Head head, Catalog catalog, List<String> unreadable)

@@ -5,6 +5,7 @@ import io.helenus.engine.archive.format.ArchiveStore;
 import io.helenus.engine.archive.format.ArchiveStore.StoredChunk;
 import io.helenus.engine.archive.format.LogChunk;
 import io.helenus.engine.archive.format.TimelineId;
+import io.helenus.engine.encryption.MissingKeyException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,15 +66,23 @@ record LogWindow(
     @Override
     public void read(LogChunk.Visitor visitor) throws IOException {
         for (StoredChunk chunk : chunks) {
+            LogChunk content;
+            try {
+                content = store.chunk(timeline, chunk.name());
+            } catch (MissingKeyException e) {
+                if (e.isTemporary()) {
+                    throw e;
+                }
+                continue; // like an expired chunk, it is outside this timeline's windows
+            }
             boolean _ =
-                    store.chunk(timeline, chunk.name())
-                            .read(
-                                    to,
-                                    entry -> {
-                                        if (entry.arrival() >= from) {
-                                            visitor.visit(entry);
-                                        }
-                                    });
+                    content.read(
+                            to,
+                            entry -> {
+                                if (entry.arrival() >= from) {
+                                    visitor.visit(entry);
+                                }
+                            });
         }
     }
 }

@@ -41,6 +41,9 @@ public record RestoreLocations(
     }
 
     private Keyring ownKeys() throws IOException {
+        if (own != null) {
+            return own.keys();
+        }
         return encryption == null
                 ? Keyring.load(
                         EncryptionOptions.OFF,
