@@ -9,6 +9,7 @@
 /// | `EncryptedMetadataFiles` | the metadata directory |
 /// | `EncryptedLogFiles` | keys for the commit log, which encrypts its own records ([io.helenus.commitlog]) |
 /// | `FrameWriter`, `DecryptingFile`, `FrameScanner` | write frames; read them; find the end and the damage of a file |
+/// | `EncryptedBytes`, `PeerKeys` | objects in `backup_location`; read those that have another node's key |
 /// | `KeyUsage`, `Reencryption` | find the key of each file; rewrite those with a previous key |
 ///
 /// **Threads.** Everything runs on the caller's thread. An event loop decrypts only what the page cache holds, and
@@ -19,6 +20,18 @@
 /// Each file has a random AES-256 key, wrapped (RFC 3394) with `HMAC-SHA256(master key, "helenus key wrap")`. The *key
 /// id* is the first 8 bytes of `HMAC-SHA256(master key, "helenus key id")`. An envelope with a valid checksum and an
 /// unknown id means a missing key; any other mismatch is corruption.
+///
+/// # Keys of other nodes
+///
+/// A keyring for objects of the store can have a file's key unwrapped by another node (`UNWRAP_KEY`). The response wraps
+/// it again, with a secret that is encapsulated (DHKEM, X25519) for a key pair that exists only in the requester's memory
+/// and is used like a master key. So a recording of the connection does not open the store. A node's own files never
+/// depend on another node.
+///
+/// | payload | content |
+/// |---|---|
+/// | request | 8 bytes key id; to unwrap, also the 40 bytes of the wrapped key and the X.509 public key |
+/// | response | empty: the node lacks the key. One byte: it has it, but unwrapped nothing. Otherwise 40 bytes wrapped key, then the encapsulation |
 ///
 /// # An encrypted file
 ///

@@ -10,6 +10,7 @@ import io.helenus.testing.S3Server;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ConditionalWritesTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00Z");
 
-    private record Stored(byte[] content, Instant modified) {}
+    private record Stored(ByteBuffer content, Instant modified) {}
 
     @TempDir private Path directory;
     private final NavigableMap<String, Stored> objects = new ConcurrentSkipListMap<>();
@@ -80,9 +81,12 @@ final class ConditionalWritesTest {
         if (key.isEmpty()) {
             response = listing(exchange.getRequestURI().getQuery());
         } else if (method.equals("PUT")) {
-            status = exchange.getRequestHeaders().containsKey("If-None-Match") ? conditionalStatus : 200;
+            status =
+                    exchange.getRequestHeaders().containsKey("If-None-Match")
+                            ? conditionalStatus
+                            : 200;
             if (status == 200) {
-                objects.put(key, new Stored(body, NOW));
+                objects.put(key, new Stored(ByteBuffer.wrap(body), NOW));
             }
         } else if (method.equals("DELETE")) {
             objects.remove(key);
@@ -90,7 +94,8 @@ final class ConditionalWritesTest {
             status = 404;
             response = "<Error><Code>NoSuchKey</Code></Error>".getBytes(UTF_8);
         } else {
-            response = stored.content();
+            response = new byte[stored.content().remaining()];
+            stored.content().get(0, response);
             exchange.getResponseHeaders().set("Last-Modified", "Tue, 01 Jan 2030 00:00:00 GMT");
             exchange.getResponseHeaders().set("Content-Length", String.valueOf(response.length));
         }
@@ -140,7 +145,8 @@ final class ConditionalWritesTest {
     void theClaimOfAWriterThatHasCrashedExpires() throws IOException {
         objects.put(
                 "claims/%s/0".formatted(UUID.nameUUIDFromBytes("a".getBytes(UTF_8))),
-                new Stored(new byte[0], NOW.minus(ClaimedWrites.EXPIRY).minusSeconds(1)));
+                new Stored(
+                        ByteBuffer.allocate(0), NOW.minus(ClaimedWrites.EXPIRY).minusSeconds(1)));
 
         assertThat(store.putIfAbsent("a", new byte[1])).isTrue();
         assertThat(objects).containsOnlyKeys("a");

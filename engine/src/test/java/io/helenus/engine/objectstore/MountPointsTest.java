@@ -29,6 +29,7 @@ final class MountPointsTest {
         assertThat(mounts.whyUnmounted(directory.resolve("new/store"))).isEmpty();
         assertThat(mounts.whyUnmounted(empty)).isEmpty();
         assertThat(mounts.whyUnmounted(empty.resolve("a/b")).orElseThrow()).contains("is empty");
-        assertThat(mounts.whyUnmounted(declared).orElseThrow()).contains("fstab, but is not mounted");
+        assertThat(mounts.whyUnmounted(declared).orElseThrow())
+                .contains("fstab, but is not mounted");
     }
 }

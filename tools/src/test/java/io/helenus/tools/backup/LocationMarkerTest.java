@@ -69,7 +69,10 @@ final class LocationMarkerTest {
     private static long insertAndMove(BackupNode node, int id) throws AdminFailure {
         node.execute(
                 "INSERT INTO k.t (id, v) VALUES (%d, '%s') USING TIMESTAMP %d"
-                        .formatted(id, "x".repeat(300_000), 1_600_000_000_000_000L + id * 1_000_000_000_000L));
+                        .formatted(
+                                id,
+                                "x".repeat(300_000),
+                                1_600_000_000_000_000L + id * 1_000_000_000_000L));
         var _ = node.admin().post("/v1/flush", Json.object());
         Json.Members status = node.admin().post("/v1/cold-storage/move", Json.object());
         return status.objects("tables").getFirst().object("sstables").whole("cold");

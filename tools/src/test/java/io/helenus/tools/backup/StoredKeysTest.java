@@ -88,7 +88,8 @@ final class StoredKeysTest {
     }
 
     private static double metric(BackupNode node, String name) throws AdminFailure {
-        Json.Members family = node.admin().get("/v1/metrics?prefix=" + name).objects("metrics").getFirst();
+        Json.Members family =
+                node.admin().get("/v1/metrics?prefix=" + name).objects("metrics").getFirst();
         return family.objects("series").getFirst().real("value");
     }
 
@@ -101,7 +102,8 @@ final class StoredKeysTest {
         String query =
                 "SELECT status, message FROM system_views.restores WHERE keyspace_name = 'k' AND table_name = '%s'"
                         .formatted(name);
-        BackupNode.await("the restore ends", () -> !node.rows(query).getFirst().contains("running"));
+        BackupNode.await(
+                "the restore ends", () -> !node.rows(query).getFirst().contains("running"));
         assertThat(node.rows(query).getFirst()).contains("completed");
         return node.rows("SELECT id FROM k." + name);
     }

@@ -53,7 +53,9 @@ public final class ArchiveReader {
 
     /// All tables of all clusters, also dropped ones.
     public List<ArchivedTable> tables() throws IOException {
-        return histories(new ArrayList<>(), new HashSet<>()).stream().map(TableHistory::describe).toList();
+        return histories(new ArrayList<>(), new HashSet<>()).stream()
+                .map(TableHistory::describe)
+                .toList();
     }
 
     /// A cluster at a moment.
@@ -108,7 +110,8 @@ public final class ArchiveReader {
                         .filter(history -> history.isNamed(keyspace, table))
                         .map(history -> new Candidate(history, history.describe()))
                         .toList();
-        Candidate chosen = choose(named, keyspace + "." + table, moment, warnings, !awaited.isEmpty());
+        Candidate chosen =
+                choose(named, keyspace + "." + table, moment, warnings, !awaited.isEmpty());
         Definition atMoment = chosen.history().definitionAt(millis).orElseThrow();
         KeyspaceSchema schema = atMoment.decode();
         TableSchema definition = Objects.requireNonNull(schema.table(table));
@@ -135,7 +138,11 @@ public final class ArchiveReader {
     }
 
     private Candidate choose(
-            List<Candidate> named, String name, Instant moment, List<String> unreadable, boolean isTemporary)
+            List<Candidate> named,
+            String name,
+            Instant moment,
+            List<String> unreadable,
+            boolean isTemporary)
             throws NotRestorableException {
         long millis = moment.toEpochMilli();
         List<Candidate> own =
@@ -194,14 +201,18 @@ public final class ArchiveReader {
         return text;
     }
 
-    private List<TableHistory> histories(List<String> unreadable, Set<UUID> awaited) throws IOException {
-        return clusters(unreadable, awaited).stream().flatMap(cluster -> cluster.tables().stream()).toList();
+    private List<TableHistory> histories(List<String> unreadable, Set<UUID> awaited)
+            throws IOException {
+        return clusters(unreadable, awaited).stream()
+                .flatMap(cluster -> cluster.tables().stream())
+                .toList();
     }
 
     /// @param unreadable gets a message for each timeline that is damaged or has an unknown key, which must not hide
     ///     the others
     /// @param awaited gets the hosts of those timelines whose key a node that is down may have
-    private List<ClusterHistory> clusters(List<String> unreadable, Set<UUID> awaited) throws IOException {
+    private List<ClusterHistory> clusters(List<String> unreadable, Set<UUID> awaited)
+            throws IOException {
         Map<TimelineId, Catalog> read = new LinkedHashMap<>();
         Map<TimelineId, Catalog> stored = new LinkedHashMap<>();
         List<ClusterHistory> found = new ArrayList<>();
