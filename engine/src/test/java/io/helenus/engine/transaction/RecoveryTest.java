@@ -1,10 +1,11 @@
 package io.helenus.engine.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.coordinator.write.MutationBatch;
-import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.LocalRegisters;
 import io.helenus.engine.paxos.PaxosStateRow;
 import io.helenus.engine.paxos.RegisterSession;
@@ -13,7 +14,6 @@ import io.helenus.engine.storage.Cql;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.transaction.Holder.CommitRecord;
-import io.helenus.engine.transaction.TransactionStatistics.Event;
 import io.helenus.engine.transport.Eventually;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;
@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,7 +69,7 @@ final class RecoveryTest {
     }
 
     /// Inserts a row into each of some new tables; the last one has the home.
-    private final class Inserts implements Transaction {
+    private class Inserts implements Transaction {
         private final List<Participant> participants;
         private final boolean commits;
 
@@ -207,21 +208,31 @@ final class RecoveryTest {
 
     @Test
     void closingTheNodeFailsAWaitingTransaction() {
-        abandon(new Inserts(false, "a", "home"), Integer.MAX_VALUE);
-        Transaction blocked = new Inserts(true, "a");
         Transactions transactions = node.transactions();
+        Transaction second = new Inserts(true, "a");
         FutureTask<TransactionResult> waiting =
-                new FutureTask<>(() -> transactions.execute(blocked));
-        Thread.ofVirtual().start(waiting);
-        Eventually.until(
-                "it waits for the lock", () -> transactions.statistics().count(Event.CONFLICT) > 0);
+                new FutureTask<>(() -> transactions.execute(second));
+        Transaction first =
+                new Inserts(true, "a") {
+                    @Override
+                    public Evaluation evaluate(Snapshot snapshot) {
+                        Thread queued = Thread.ofVirtual().start(waiting);
+                        Eventually.until(
+                                "the second one is queued",
+                                () -> LockSupport.getBlocker(queued) instanceof BlockingWaiter);
 
-        node.close();
+                        node.close();
 
-        assertThat(waiting)
-                .failsWithin(Duration.ofSeconds(20))
-                .withThrowableOfType(ExecutionException.class)
-                .withCauseInstanceOf(CqlException.class);
+                        assertThat(waiting)
+                                .failsWithin(Duration.ofSeconds(20))
+                                .withThrowableOfType(ExecutionException.class)
+                                .withMessageContaining("The node is shutting down");
+                        throw new CancellationException();
+                    }
+                };
+
+        assertThatThrownBy(() -> transactions.execute(first))
+                .isInstanceOf(CancellationException.class);
     }
 
     @Test
