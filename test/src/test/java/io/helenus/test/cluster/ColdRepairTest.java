@@ -207,6 +207,24 @@ final class ColdRepairTest {
         assertThat(count(0)).isEqualTo(2 * SENSORS - 1);
     }
 
+    @Test
+    void aReplicaThatMissedATruncationDropsItsStubsAndReleasesTheirObjects() throws IOException {
+        startCluster(3);
+        writeWindow(0, 41);
+        moveCold(2);
+        stopLast();
+        cql(0, "TRUNCATE ks.t");
+        startLast();
+
+        nodetool(0, "repair", "ks", "t");
+        for (int node = 0; node < 3; node++) {
+            assertThat(count(node)).isZero();
+            nodetool(node, "clearsnapshot", "--all");
+            assertThat(nodetool(node, "movecold")).contains(" 0 cold");
+        }
+        assertThat(files(directory.resolve("store/references/cold"), ".*")).isEmpty();
+    }
+
     private void stopLast() throws IOException {
         nodetool(0, "disableautorepair");
         nodes.removeLast().close();
