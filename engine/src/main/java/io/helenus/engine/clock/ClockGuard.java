@@ -18,6 +18,10 @@ public final class ClockGuard {
     public static final long FUTURE_MICROS = 2 * SKEW_MICROS_MAX;
 
     private static final Logger LOG = LoggerFactory.getLogger(ClockGuard.class);
+
+    /// Shorter than the failure detector takes to mark a silent node down, which lets a `TRUNCATE` return without it.
+    private static final long PAUSE_MICROS_MIN = 10_000_000;
+
     private static final long NONE = Long.MIN_VALUE;
     private static final long MICROS_PER_SECOND = 1_000_000;
 
@@ -27,6 +31,8 @@ public final class ClockGuard {
     private final List<IssuedTimes> issued = new CopyOnWriteArrayList<>();
     private volatile long reference = NONE;
     private volatile boolean isStarting;
+    private volatile long
+            runningMicros; // monotonic: when the process last ran with current metadata
     private boolean wasSkewed; // at the last measurement; guarded by this, as the next
     private long confirmedMicros; // the latest time on which the cluster has agreed
 
@@ -34,6 +40,7 @@ public final class ClockGuard {
         this.systemMicros = systemMicros;
         this.nanoTime = nanoTime;
         this.isEnabled = isEnabled;
+        runningMicros = nanoTime.getAsLong() / 1_000;
     }
 
     /// @param systemMicros microseconds since 1970
@@ -84,7 +91,12 @@ public final class ClockGuard {
             }
             return;
         }
-        if (agree(ownOffset(), offset)) {
+        long now = monotonicMicros();
+        if (now - runningMicros > PAUSE_MICROS_MIN) {
+            throw refusal(
+                    "its process was paused, and it is catching up with the cluster metadata");
+        }
+        if (agree(systemMicros.getAsLong() - now, offset)) {
             return;
         }
         long own = ownOffset(); // again: the thread may have been paused between the two clocks
@@ -119,6 +131,23 @@ public final class ClockGuard {
 
     long monotonicMicros() {
         return nanoTime.getAsLong() / 1_000;
+    }
+
+    /// Notes that the process is running.
+    ///
+    /// @return false after a pause, until [#resume]
+    boolean noteRunning() {
+        long now = monotonicMicros();
+        if (now - runningMicros > PAUSE_MICROS_MIN) {
+            return false;
+        }
+        runningMicros = now;
+        return true;
+    }
+
+    /// The node has applied the metadata changes that it missed while it was paused.
+    void resume() {
+        runningMicros = monotonicMicros();
     }
 
     /// While this is set, timestamps restored from disk are not used if they are in the future.

@@ -25,6 +25,13 @@ public final class ClockProbe {
         List<Endpoint> live();
     }
 
+    /// This node's cluster metadata.
+    @FunctionalInterface
+    public interface Metadata {
+        /// Runs a task when the node has reached an epoch, or has given up waiting for it.
+        void whenAt(long epoch, Runnable then);
+    }
+
     private static final int PEERS_MAX = 6;
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -38,36 +45,46 @@ public final class ClockProbe {
 
     private final ClockGuard guard;
     private final Peers peers;
+    private final Metadata metadata;
     private final Messenger messenger;
     private final Timer timer;
     private final long startedMicros;
+    private boolean isResuming; // whether the round began after a pause; handed on like the next
     private int next; // index of the peer that is measured next; handed from round to round
 
-    private ClockProbe(ClockGuard guard, Peers peers, Messenger messenger, Timer timer) {
+    private ClockProbe(
+            ClockGuard guard, Peers peers, Metadata metadata, Messenger messenger, Timer timer) {
         this.guard = guard;
         this.peers = peers;
+        this.metadata = metadata;
         this.messenger = messenger;
         this.timer = timer;
         startedMicros = guard.monotonicMicros();
     }
 
     /// Call this before the messenger is started. The probe ends with the timer.
-    public static void start(ClockGuard guard, Peers peers, Messenger messenger, Timer timer) {
+    public static void start(
+            ClockGuard guard, Peers peers, Metadata metadata, Messenger messenger, Timer timer) {
         messenger.register(
                 Verb.CLOCK,
-                (from, request) ->
-                        messenger.respond(
-                                from,
-                                request,
-                                ByteBuffer.allocate(Long.BYTES).putLong(0, guard.systemMicros())));
+                (from, request) -> {
+                    boolean _ = guard.noteRunning(); // a busy timer thread is no pause
+                    messenger.respond(
+                            from,
+                            request,
+                            ByteBuffer.allocate(Long.BYTES).putLong(0, guard.systemMicros()));
+                });
         if (guard.isEnabled()) {
             guard.setStarting(peers.exist());
+            guard.resume();
             timer.after(
-                    STARTING_INTERVAL_NANOS, new ClockProbe(guard, peers, messenger, timer)::probe);
+                    STARTING_INTERVAL_NANOS,
+                    new ClockProbe(guard, peers, metadata, messenger, timer)::probe);
         }
     }
 
     private void probe() {
+        isResuming = !guard.noteRunning();
         List<Endpoint> live =
                 peers.live().stream()
                         .filter(peer -> messenger.versionOf(peer) >= MessagingVersion.V3)
@@ -101,7 +118,19 @@ public final class ClockProbe {
         if (!isStarting) {
             guard.setStarting(false);
         }
-        timer.after(isStarting ? STARTING_INTERVAL_NANOS : INTERVAL_NANOS, this::probe);
+        if (isResuming) {
+            long epoch = peers.live().stream().mapToLong(messenger::epochOf).max().orElse(0);
+            metadata.whenAt(
+                    epoch,
+                    () -> {
+                        guard.resume();
+                        timer.after(INTERVAL_NANOS, this::probe);
+                    });
+        } else if (guard.noteRunning()) {
+            timer.after(isStarting ? STARTING_INTERVAL_NANOS : INTERVAL_NANOS, this::probe);
+        } else {
+            timer.after(0, this::probe); // this round's responses may predate the pause
+        }
     }
 
     private final class Round implements ResponseHandler {

@@ -17,6 +17,12 @@
 /// long as some clock agrees with it: of two nodes, the one whose clock has stepped refuses. A node without peers has no
 /// reference and trusts its clock.
 ///
+/// # Pauses
+///
+/// A process that was stopped for 10 s may have been marked down, and may have missed a `TRUNCATE`. The guard detects
+/// that at the next request, from the time since the last probe. The node then refuses to coordinate until a new round
+/// of probes has returned the peers' metadata epochs, and it has reached the highest.
+///
 /// # Messages
 ///
 /// `CLOCK`, from internode version 3 on:

@@ -211,7 +211,12 @@ public final class Coordinator {
         barrier.connect(messenger);
         changeOrder.connect(messenger);
         rateLimiter.connect(messenger);
-        ClockProbe.start(environment.clock(), replicas.peers(), messenger, environment.timer());
+        ClockProbe.start(
+                environment.clock(),
+                replicas.peers(),
+                environment.epochs()::whenAt,
+                messenger,
+                environment.timer());
     }
 
     /// Finishes the logged batches and transactions that their coordinators have left. To be called every second or so;

@@ -25,9 +25,10 @@
 /// 2. `HintReplay` reads the target's files, oldest first, and skips expired hints. It sends a page of up to 1,024
 ///    hints or about 1 MiB and waits for all responses. `hinted_handoff_throttle` limits the rate, and a low one also
 ///    makes pages smaller.
-/// 3. `HintSender` removes the mutations of tables that were dropped or truncated since, and sends the hint as a write
+/// 3. `HintSender` removes the mutations of tables that were dropped since, and sends the hint as a write
 ///    with its original timestamps. If the target has left the cluster or no longer owns the rows, `ReplayWriter` sends
-///    it to the current replicas instead.
+///    it to the current replicas instead. The replica discards the mutations of an ended incarnation
+///    ([io.helenus.engine.schemaservice]).
 /// 4. After each page, `HintReplay` saves its position. It deletes a file once every hint in it has been acknowledged,
 ///    permanently refused or has expired. Operators can also delete hints.
 /// 5. A timeout or an overloaded target ends the replay. It resumes at the first unacknowledged hint, after a delay

@@ -123,7 +123,7 @@ public final class StorageEngine implements AutoCloseable {
         return openTable(name, settings, 0);
     }
 
-    /// @param incarnation of the table if it has no files; otherwise its manifest decides
+    /// @param incarnation of the table if it has no files, or those of a snapshot; otherwise its manifest decides
     public TableStore openTable(TableName name, TableSettings settings, long incarnation)
             throws IOException {
         return open(name, settings, new ManifestEdit().incarnation(incarnation));

@@ -43,7 +43,7 @@
 /// # Truncation and schema changes
 ///
 /// A segment is dropped and fetched again if the receiver has truncated the table since before the source pinned its
-/// files. A receiver that has just truncated the table waits until the source has too, or until the `TRUNCATE` has timed
+/// files. Below feature level 6, a receiver that has just truncated the table waits until the source has too, or until the `TRUNCATE` has timed
 /// out. Each side catches up with the other's metadata epoch first, and a received file keeps the schema header of its
 /// source. A dropped table is skipped.
 ///

@@ -127,7 +127,7 @@ class NewerFilesTest {
     void aManifestOfALaterReleaseEndsTheStart() throws IOException {
         Path path = file("data/ks/t-[^/]*/manifest");
         makeLater(path, 4, 24);
-        assertEndsTheStart(path, "9.sst.tmp", 2);
+        assertEndsTheStart(path, "9.sst.tmp", 3);
     }
 
     @Test

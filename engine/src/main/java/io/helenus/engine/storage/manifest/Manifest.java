@@ -82,7 +82,23 @@ public final class Manifest implements AutoCloseable {
         bytes = read.validBytes();
         rewrittenBytes = bytes;
         mustRewrite = !read.isPresentVersion();
-        file = read.validBytes() < content.length ? rewrite(state) : files.openToAppend(path);
+        boolean isTorn = read.validBytes() < content.length;
+        file = adoptIncarnation(initial) || isTorn ? rewrite(state) : files.openToAppend(path);
+    }
+
+    /// An operator may put a snapshot in the place of a table's directory. Its manifest, from [#writeCopy], has neither a
+    /// replay position nor an incarnation, and its files become those of the current incarnation.
+    private boolean adoptIncarnation(ManifestEdit initial) {
+        if (number != 1
+                || state.files.isEmpty()
+                || state.replayPosition != 0
+                || state.incarnation != 0) {
+            return false;
+        }
+        ManifestState wanted = new ManifestState();
+        apply(wanted, initial);
+        state.incarnation = wanted.incarnation;
+        return wanted.incarnation != 0;
     }
 
     private void requireNoSSTables() throws IOException {

@@ -10,7 +10,7 @@
 /// | field         | type        | meaning                                                          |
 /// |---------------|-------------|------------------------------------------------------------------|
 /// | version       | u8          | 2; 1 is the same without counters; a higher one is refused       |
-/// | schema epoch  | varint      | of the schema that its column ids are from                       |
+/// | schema epoch  | varint      | of its column ids; discarded if below the table's incarnation    |
 /// | token         | 8 bytes     | as a row key begins: big-endian, sign bit flipped                |
 /// | length        | u16         | of the partition key                                             |
 /// | partition key | n           | its own wire bytes                                               |

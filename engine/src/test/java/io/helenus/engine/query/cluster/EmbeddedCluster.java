@@ -167,7 +167,7 @@ public final class EmbeddedCluster implements AutoCloseable {
         return node.session().execute("SELECT * FROM " + table + " LIMIT 1").rows().isEmpty();
     }
 
-    private void await(String what, Predicate<Helenus> holds) {
+    void await(String what, Predicate<Helenus> holds) {
         long begin = System.nanoTime();
         for (Helenus node : nodes) {
             while (!holds.test(node)) {

@@ -120,6 +120,21 @@ class ManifestTest {
         assertThat(disk.bytes(FILE)).startsWith(golden);
     }
 
+    @Test
+    void theFirstIncarnationMakesItVersionThree() throws IOException {
+        disk.setBytes(FILE, GoldenFile.read("manifest-v2.bin"));
+        try (Manifest manifest = open()) {
+            assertThat(manifest.incarnation()).isZero();
+            manifest.append(new ManifestEdit().incarnation(17));
+        }
+        disk.setBytes(FILE, GoldenFile.requireSame("manifest-v3.bin", disk.bytes(FILE)));
+        assertThat(ByteBuffer.wrap(disk.bytes(FILE)).getInt(4)).isEqualTo(3);
+        try (Manifest manifest = open()) {
+            requireGoldenContent(manifest);
+            assertThat(manifest.incarnation()).isEqualTo(17);
+        }
+    }
+
     private static void requireGoldenContent(Manifest manifest) {
         assertThat(generations(manifest)).containsExactly(3L);
         assertThat(manifest.removed()).containsExactly(1L);
@@ -156,7 +171,7 @@ class ManifestTest {
         disk.setBytes(FILE, later.array());
         assertThatThrownBy(this::open)
                 .isInstanceOf(NewerVersionException.class)
-                .hasMessage(FILE + " is of a newer version 9, this build reads up to 2");
+                .hasMessage(FILE + " is of a newer version 9, this build reads up to 3");
         assertThat(disk.bytes(FILE)).isEqualTo(later.array());
     }
 

@@ -12,6 +12,7 @@ import io.helenus.engine.schema.Schema;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /// The schema and the nodes that a cluster has agreed on. They change while nodes work, and each follows in its own
 /// time: how they agree is simulated in [io.helenus.test.simulation].
@@ -24,6 +25,7 @@ public final class AgreedCluster {
     private ClusterState latest;
     private long placement; // the epoch since which rows are where they are, or move
     private boolean isMoving;
+    private @Nullable DataNode withheld;
 
     /// @param nodes all in the cluster
     AgreedCluster(DataCluster cluster, List<ClusterNode> nodes, Schema schema) {
@@ -42,6 +44,11 @@ public final class AgreedCluster {
         return latest;
     }
 
+    /// Keeps a running node from hearing of later changes.
+    public void withholdFrom(DataNode node) {
+        withheld = node;
+    }
+
     /// All nodes hear of a change, sooner or later.
     void apply(ClusterTransformation change) {
         enter(change);
@@ -49,7 +56,7 @@ public final class AgreedCluster {
         cluster.simulation.say(() -> "all have agreed on %s: %s".formatted(state, change));
         for (DataNode node : cluster.nodes) {
             NodeProcess process = node.process();
-            if (process != null) {
+            if (process != null && node != withheld) {
                 process.later(cluster.simulation.spread(MILLI, SECOND), () -> node.follow(state));
             }
         }

@@ -5,10 +5,12 @@ import static io.helenus.test.simulation.Simulation.MILLI;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.test.simulation.Simulation;
+import java.util.Objects;
 import java.util.function.BiFunction;
 
-/// A column that comes and goes.
+/// Changes the schema of a running cluster: a column comes and goes, or a table is recreated.
 public final class AgreedSchema {
     static final String COLUMN = "extra";
 
@@ -20,7 +22,7 @@ public final class AgreedSchema {
     private final BiFunction<Schema, String, SchemaTransformation> define;
     private final Simulation simulation;
     private boolean hasColumn;
-    private boolean hasDroppedKeyspace;
+    private boolean hasDroppedTables;
     private long droppedNanos = -AHEAD_NANOS;
 
     /// @param define what a statement changes of a schema
@@ -58,7 +60,7 @@ public final class AgreedSchema {
 
     /// @throws io.helenus.engine.cluster.InvalidTransformationException if the cluster refuses it
     public void apply(String statement) {
-        hasDroppedKeyspace |= statement.startsWith("DROP KEYSPACE");
+        hasDroppedTables |= statement.startsWith("DROP KEYSPACE");
         agreed.apply(new ClusterTransformation.ChangeSchema(define.apply(latest(), statement)));
     }
 
@@ -72,7 +74,18 @@ public final class AgreedSchema {
 
     /// Whether a change of the schema may have made a statement invalid with this message.
     boolean explains(String message) {
-        return message.contains(COLUMN) || hasDroppedKeyspace && message.endsWith("does not exist");
+        return message.contains(COLUMN) || hasDroppedTables && message.endsWith("does not exist");
+    }
+
+    /// Drops a table without views, and creates it again with the same id.
+    public void recreate(String name) {
+        TableSchema table = Objects.requireNonNull(latest().table(DataCluster.KEYSPACE, name));
+        hasDroppedTables = true;
+        apply("DROP TABLE " + name);
+        agreed.apply(
+                new ClusterTransformation.ChangeSchema(
+                        new SchemaTransformation.CreateTable(
+                                table.withIncarnation(latest().epoch() + 1))));
     }
 
     /// Whether each node has made the last change, running or not.

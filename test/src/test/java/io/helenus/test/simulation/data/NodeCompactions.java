@@ -96,6 +96,10 @@ final class NodeCompactions implements CompactionListener {
                         table.hasMultiCell()));
     }
 
+    void forget(TableStore dropped) {
+        manager.forget(dropped);
+    }
+
     /// The commit log is replayed.
     void start() {
         engine.onFilesChanged(manager::filesChanged);

@@ -165,11 +165,36 @@ public final class NodeStorage implements StorageListener {
 
     /// The schema has changed.
     void alterTables() {
+        try {
+            dropAndCreateTables();
+        } catch (IOException e) {
+            process.failed("a table is not dropped or created", e);
+            process.node.kill(false);
+            cluster.simulation.after(SECOND, process.node::start);
+        }
         for (TableSchema table : tablesOfClients()) {
             TableStore store = engine.table(table.id());
             if (store != null) {
                 store.alter(settings(table));
                 compactions.opened(store, table);
+            }
+        }
+    }
+
+    private void dropAndCreateTables() throws IOException {
+        for (TableStore store : engine.tables()) {
+            if (process.node.schema().table(store.name().id()) == null) {
+                compactions.forget(store);
+                engine.dropTable(store);
+            }
+        }
+        for (TableSchema table : tablesOfClients()) {
+            if (engine.table(table.id()) == null) {
+                var _ =
+                        engine.createTable(
+                                new TableName(table.id(), table.keyspace(), table.name()),
+                                settings(table),
+                                table.incarnation());
             }
         }
     }
