@@ -56,6 +56,11 @@ public final class EncryptedBytes {
         return readAll(codec.reader(new MemoryFile(name, stored)));
     }
 
+    /// The plain content of an object that is read by ranges.
+    public BlockFile decrypt(BlockFile stored) throws IOException {
+        return codec.reader(stored);
+    }
+
     static byte[] readAll(BlockFile content) throws IOException {
         ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(content.size()));
         while (all.hasRemaining() && content.read(all, all.position()) >= 0) {

@@ -221,6 +221,7 @@ final class RestoreJob {
             List<ArchivePart> parts =
                     source.parts().stream()
                             .filter(part -> !part.ranges().intersect(ranges.missing()).isEmpty())
+                            .map(part -> part.within(ranges.missing()))
                             .toList();
             environment.files().createDirectories(scratch);
             int done = partsDone(parts);

@@ -27,6 +27,11 @@ public interface ArchivePart {
         return RangeSet.ALL;
     }
 
+    /// The same part for a reader that needs only some token ranges. It may still deliver rows of others.
+    default ArchivePart within(RangeSet wanted) {
+        return this;
+    }
+
     /// Blocks.
     ///
     /// @param scratchDirectory exists; an SSTable is kept there during the call

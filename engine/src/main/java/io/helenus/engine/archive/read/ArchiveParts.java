@@ -7,14 +7,9 @@ import io.helenus.engine.archive.format.LogChunk;
 import io.helenus.engine.archive.format.TimelineId;
 import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.StoredObject;
-import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.transfer.RangeSet;
 import io.helenus.sstable.cache.BlockCache;
-import io.helenus.sstable.file.ReadMode;
-import io.helenus.sstable.file.SSTableCursor;
-import io.helenus.sstable.file.SSTableReader;
-import io.helenus.sstable.model.RowCursor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +30,7 @@ public record ArchiveParts(
     /// @param prefix of the part's name, which identifies the node that stored it
     /// @param ranges the tokens that count
     public ArchivePart sstable(String prefix, StoredObject object, RangeSet ranges) {
-        return new SSTablePart(this, prefix, object, ranges);
+        return new SSTablePart(this, prefix, object, ranges, false);
     }
 
     List<ArchivePart> of(ReplicaState replica) throws IOException {
@@ -66,37 +61,6 @@ public record ArchiveParts(
             }
         }
         return parts;
-    }
-
-    private record SSTablePart(
-            ArchiveParts reader, String prefix, StoredObject object, RangeSet ranges)
-            implements ArchivePart {
-        @Override
-        public String name() {
-            return prefix + object.sha256();
-        }
-
-        @Override
-        public long bytes() {
-            return object.bytes();
-        }
-
-        @Override
-        public void read(Path scratchDirectory, Sink sink) throws IOException {
-            Path path = scratchDirectory.resolve(object.sha256());
-            reader.rawFiles.delete(path);
-            reader.objects.download(object, reader.rawFiles, path, TransferListener.NONE);
-            try (SSTableReader sstable = SSTableReader.open(reader.files, path, reader.cache);
-                    RowCursor rows =
-                            new TokenFilter(ranges)
-                                    .filter(
-                                            new SSTableCursor()
-                                                    .openAll(sstable, false, ReadMode.SCAN))) {
-                sink.rows(rows);
-            } finally {
-                reader.rawFiles.delete(path);
-            }
-        }
     }
 
     /// @param next where the next chunk in the store begins

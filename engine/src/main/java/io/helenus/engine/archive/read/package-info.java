@@ -6,9 +6,9 @@
 /// | `TableHistory` | a table over all nodes: its definitions, windows and gaps |
 /// | `ClusterHistory`, `ClusterChoice` | a whole cluster at a moment (`ClusterPoint`), and its latest moment; which cluster is meant |
 /// | `SourceSelection` | which replicas are merged, and in which token ranges |
-/// | `ArchiveParts` | downloads and filters their SSTables and log chunks |
+/// | `ArchiveParts`, `SSTablePart`, `ObjectFile`, `TokenFilter` | download and filter their SSTables and log chunks |
 /// | `TransactionPart` | adds the writes that complete the transactions of the moment |
-/// | `TransactionCut`, `LogWindow` | which transactions those are; one node's log near the moment |
+/// | `TransactionCut`, `TransactionLog`, `LogWindow` | which transactions those are; one node's log near the moment |
 ///
 /// A moment is restorable if every token range has a replica whose timeline is complete at that moment. A node that was
 /// down then is complete once it has returned and uploaded the rest of its log, but it covers only the ranges in which

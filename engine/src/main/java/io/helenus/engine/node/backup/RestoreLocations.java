@@ -30,7 +30,7 @@ public record RestoreLocations(
     public RestoreLocation open(@Nullable StoreLocation location, List<byte[]> keys)
             throws IOException {
         Keyring all = ownKeys().withKeys(keys, "supplied with the restore");
-        if (location != null) {
+        if (location != null && (own == null || !location.equals(own.store().location()))) {
             ObjectStore store = ObjectStores.open(location, RetryPolicy.BACKGROUND);
             return open(NodeLocation.objectsIn(store), all, store::close);
         }
