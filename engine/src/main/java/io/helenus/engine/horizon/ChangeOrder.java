@@ -39,6 +39,7 @@ public final class ChangeOrder {
     private final HorizonStatistics statistics = new HorizonStatistics();
     private final ChangeClock clock;
     private final Holds holds;
+    private final SnapshotFence snapshots;
     private final HorizonReplica local;
     private final HorizonMessages messages;
     private final HorizonFinder.Shared shared;
@@ -55,12 +56,16 @@ public final class ChangeOrder {
         HorizonRows rows = new HorizonRows(storage, calls.localWrites());
         ClockLimit limit = new ClockLimit(rows);
         holds = new Holds(rows, environment, statistics);
-        local = new HorizonReplica(clock, limit, holds, environment);
+        snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
+        local = new HorizonReplica(clock, limit, holds, snapshots, environment);
         messages = new HorizonMessages(local, environment.epochs());
         ClockRounds clocks = new ClockRounds(clock, messages, calls);
         shared = new HorizonFinder.Shared(clock, local, clocks, messages, environment);
         writes = new StampedWrites(shared, limit, calls.failures(), origin);
-        calls.localWrites().fenceWith(new ReplicaFence(clock, limit, local, statistics));
+        calls.localWrites()
+                .fenceWith(
+                        new ReplicaFence(
+                                clock, limit, local, snapshots, environment.tables(), statistics));
     }
 
     public StampedWrites writes() {
@@ -75,6 +80,57 @@ public final class ChangeOrder {
     /// write that was acknowledged before this call. It completes within 0.6 s, if necessary with an earlier horizon or
     /// [#NO_HORIZON], and fails with [CqlException.Unavailable] if a range has too few live replicas.
     public CompletionStage<Long> horizon(ReplicatedTable table, ConsistencyLevel level) {
+        return finder(table, level).horizon();
+    }
+
+    /// Prepares a scan of the table. Once this has yielded true, every write that is or will be acknowledged is either on the
+    /// replicas that acknowledge it, or in the feed after the horizon. It yields false if too few replicas respond.
+    public CompletionStage<Boolean> fence(
+            ReplicatedTable table, ConsistencyLevel level, long horizon) {
+        UUID log = SnapshotFence.logOf(table);
+        if (table.replicas().areHereOnly()) {
+            snapshots.raiseAlone(log);
+            return CompletableFuture.completedStage(true);
+        }
+        return new FenceRound(messages, environment, finder(table, level).wholeRing())
+                .begin(log, horizon);
+    }
+
+    /// Whether the table has got a feed since a statement was bound to it, so that the statement's write has no change.
+    public static boolean predatesFeed(ReplicatedTable bound) {
+        return bound.store().changeLog() != null && !bound.changeFeed().isEnabled();
+    }
+
+    /// To be called before a write is acknowledged to its client.
+    ///
+    /// @param begunMicros by the wall clock
+    /// @throws CqlException if the write has no change, and a snapshot of the feed may have missed it
+    public void requireCaptured(
+            ReplicatedTable bound, ConsistencyLevel level, WriteType type, long begunMicros) {
+        ReplicatedTable current =
+                predatesFeed(bound) ? environment.tables().apply(bound.id()) : null;
+        if (current == null) {
+            return;
+        }
+        boolean isSlow =
+                TimeUnit.MICROSECONDS.toNanos(environment.wallMicros().getAsLong() - begunMicros)
+                        >= FenceRound.GRACE_NANOS;
+        boolean mayHaveMissedFence =
+                !bound.replicas().areHereOnly() && (isSlow || type == WriteType.CAS);
+        if (snapshots.isFenced(current) || mayHaveMissedFence) {
+            FencedWriteException failure = FencedWriteException.withoutChange();
+            throw type == WriteType.CAS
+                    ? calls.failures()
+                            .unknown(
+                                    level,
+                                    0,
+                                    bound.replicas().required(level),
+                                    failure.getMessage())
+                    : calls.failures().ofWrite(failure, level, type);
+        }
+    }
+
+    private HorizonFinder finder(ReplicatedTable table, ConsistencyLevel level) {
         Feed feed = new Feed(table.id(), table.replicas(), level);
         HorizonFinder finder = finders.get(feed);
         if (finder == null) {
@@ -84,7 +140,7 @@ public final class ChangeOrder {
                             feed,
                             _ -> new HorizonFinder(shared, table.id(), table.replicas(), level));
         }
-        return finder.horizon();
+        return finder;
     }
 
     /// The latest result of [#horizon] on this node, or [#NO_HORIZON]. Sends no request.

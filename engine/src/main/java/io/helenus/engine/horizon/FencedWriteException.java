@@ -4,11 +4,17 @@ package io.helenus.engine.horizon;
 final class FencedWriteException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    FencedWriteException() {
-        super(
-                "The write arrived after the change feed had passed its time, so consumers may miss it; repeat the write",
-                null,
-                false,
-                false);
+    private FencedWriteException(String reason) {
+        super(reason + ", so consumers may miss it; repeat the write", null, false, false);
+    }
+
+    static FencedWriteException behindHorizon() {
+        return new FencedWriteException(
+                "The write arrived after the change feed had passed its time");
+    }
+
+    static FencedWriteException withoutChange() {
+        return new FencedWriteException(
+                "The write began before its coordinator knew of the table's change feed");
     }
 }

@@ -110,7 +110,7 @@ final class HorizonFinder {
     }
 
     /// @throws CqlException.Unavailable if a range has too few live replicas
-    private Quorums wholeRing() {
+    Quorums wholeRing() {
         ReplicaSet last =
                 keyspace.of(Long.MAX_VALUE); // another object if the ring changes meanwhile
         Quorums quorums = new Quorums(level);

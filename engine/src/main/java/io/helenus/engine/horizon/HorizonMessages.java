@@ -12,6 +12,7 @@ import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,6 +59,19 @@ final class HorizonMessages {
         serve(messages, Verb.CHANGE_STATE, _ -> local.state());
         messages.register(
                 Verb.CHANGE_HOLD, (from, message) -> receiveHold(messages, from, message));
+        messages.register(
+                Verb.CHANGE_FENCE,
+                (from, message) ->
+                        respondAtEpoch(
+                                messages,
+                                from,
+                                message,
+                                in ->
+                                        local.fence(
+                                                        HoldEntry.readId(in),
+                                                        in.getLong(),
+                                                        message.epoch())
+                                                .thenApply(SnapshotFence.Response::encode)));
         messenger = messages;
     }
 
@@ -66,20 +80,35 @@ final class HorizonMessages {
             local.release(HoldEntry.readId(message.payload()));
             return;
         }
-        Runnable take = () -> respond(messages, from, message, in -> takeHold(in, message.epoch()));
-        if (message.epoch() > epochs.epoch()) {
-            epochs.whenAt(message.epoch(), take);
-        } else {
-            take.run();
-        }
+        respondAtEpoch(messages, from, message, in -> encoded(local.hold(HoldEntry.read(in))));
     }
 
-    /// A resolver would take a table that this node does not know yet for a dropped one.
-    private CompletionStage<ByteWriter> takeHold(ByteBuffer request, long epoch) {
+    /// For requests that need the sender's schema: a hold's resolver would take an unknown table for a dropped one.
+    private void respondAtEpoch(
+            Messenger messages,
+            Endpoint from,
+            Message request,
+            Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
+        long epoch = request.epoch();
+        Runnable serve =
+                () ->
+                        respond(
+                                messages,
+                                from,
+                                request,
+                                in -> {
+                                    if (epoch > epochs.epoch()) {
+                                        throw new IllegalStateException(
+                                                "This node has not reached metadata epoch "
+                                                        + epoch);
+                                    }
+                                    return operation.apply(in);
+                                });
         if (epoch > epochs.epoch()) {
-            throw new IllegalStateException("This node has not reached metadata epoch " + epoch);
+            epochs.whenAt(epoch, serve);
+        } else {
+            serve.run();
         }
-        return encoded(local.hold(HoldEntry.read(request)));
     }
 
     /// @see HorizonReplica#time
@@ -101,6 +130,26 @@ final class HorizonMessages {
         return node.isSelf()
                 ? local.hold(hold)
                 : requestTime(node, Verb.CHANGE_HOLD, hold.write(new ByteWriter()), timeoutNanos);
+    }
+
+    /// Whether the nodes run a release that serves [#fence].
+    boolean canFence(List<ReplicaNode> nodes) {
+        Messenger messages = messenger;
+        return messages == null
+                || nodes.stream()
+                        .allMatch(
+                                node -> messages.versionOf(node.endpoint()) >= MessagingVersion.V7);
+    }
+
+    /// @see HorizonReplica#fence
+    CompletionStage<SnapshotFence.Response> fence(
+            ReplicaNode node, UUID log, long horizon, long timeoutNanos) {
+        if (node.isSelf()) {
+            return local.fence(log, horizon, epochs.epoch());
+        }
+        ByteWriter request = HoldEntry.writeId(new ByteWriter(), log).writeLong(horizon);
+        return request(node, Verb.CHANGE_FENCE, request, timeoutNanos)
+                .thenApply(SnapshotFence.Response::decode);
     }
 
     void release(ReplicaNode node, UUID hold) {
@@ -134,7 +183,7 @@ final class HorizonMessages {
         messages.request(
                 node.endpoint(),
                 verb,
-                MessagingVersion.V6,
+                verb == Verb.CHANGE_FENCE ? MessagingVersion.V7 : MessagingVersion.V6,
                 buffer(payload),
                 timeoutNanos,
                 new ResponseHandler() {

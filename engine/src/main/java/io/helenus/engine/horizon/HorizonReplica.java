@@ -20,15 +20,21 @@ final class HorizonReplica {
     private final ChangeClock clock;
     private final ClockLimit limit;
     private final Holds holds;
+    private final SnapshotFence snapshots;
     private final CoordinatorEnvironment environment;
     private volatile boolean isLoaded;
     private @Nullable CompletableFuture<Void> loading; // guarded by this
 
     HorizonReplica(
-            ChangeClock clock, ClockLimit limit, Holds holds, CoordinatorEnvironment environment) {
+            ChangeClock clock,
+            ClockLimit limit,
+            Holds holds,
+            SnapshotFence snapshots,
+            CoordinatorEnvironment environment) {
         this.clock = clock;
         this.limit = limit;
         this.holds = holds;
+        this.snapshots = snapshots;
         this.environment = environment;
     }
 
@@ -59,6 +65,7 @@ final class HorizonReplica {
     private void load() {
         clock.close(limit.load());
         holds.load();
+        snapshots.load();
         clock.whenRewound(() -> limit.rewind(clock.seen()));
         environment.clock().track(clock);
         isLoaded = true;
@@ -106,6 +113,15 @@ final class HorizonReplica {
             clock.close(horizon);
             return limit.sync(horizon);
         });
+    }
+
+    /// Raises the fence, and stops acknowledging writes that have no change in the feed. Completes after an fsync.
+    CompletionStage<SnapshotFence.Response> fence(UUID log, long horizon, long epoch) {
+        return whenLoaded(() ->
+                close(horizon)
+                        .thenCombine(
+                                snapshots.raise(log, epoch),
+                                (_, _) -> snapshots.response(log, horizon)));
     }
 
     /// A drain either finds the hold, or has advanced the clock before it is read here.

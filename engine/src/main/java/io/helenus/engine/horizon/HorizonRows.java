@@ -24,19 +24,23 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// Stores this node's clock limit and holds as rows of `system.paxos`; see the package. Any thread. Reads block.
+/// Stores this node's clock limit, holds and fenced feeds as rows of `system.paxos`; see the package. Any thread. Reads block.
 final class HorizonRows {
     private static final TableSchema TABLE = SystemSchema.paxos();
     private static final int VALUE = Objects.requireNonNull(TABLE.column("proposal")).id();
     private static final byte[] LIMIT = "change feed limit".getBytes(StandardCharsets.UTF_8);
     private static final byte[] HOLDS = "change feed holds".getBytes(StandardCharsets.UTF_8);
+    private static final byte[] FENCES = "change feed fences".getBytes(StandardCharsets.UTF_8);
     private static final int LIMIT_VERSION = 1;
+    private static final int FENCE_VERSION = 1;
 
     /// @param timestamp of the cell; it grows with every write, while a limit can be rewound
     record Limit(long time, long timestamp) {}
@@ -68,6 +72,29 @@ final class HorizonRows {
 
     List<HoldEntry> readHolds() {
         return read(HOLDS).stream().map(cell -> HoldEntry.read(cell.value())).toList();
+    }
+
+    /// The metadata epoch at which each feed was fenced, by the id of its log.
+    Map<UUID, Long> readFences() {
+        Map<UUID, Long> fences = new LinkedHashMap<>();
+        for (Cell cell : read(FENCES)) {
+            int version = cell.value().get();
+            if (version != FENCE_VERSION) {
+                throw new IllegalStateException(
+                        "A change feed's fence has version %d, must be %d"
+                                .formatted(version, FENCE_VERSION));
+            }
+            fences.put(HoldEntry.readId(cell.value()), cell.value().getLong());
+        }
+        return fences;
+    }
+
+    /// Completes after an fsync. The row's id is not the log's, or it would be streamed as the log's Paxos state.
+    CompletionStage<Void> writeFence(UUID log, long epoch) {
+        ByteWriter value =
+                HoldEntry.writeId(new ByteWriter().writeByte(FENCE_VERSION), log).writeLong(epoch);
+        UUID id = new UUID(log.getMostSignificantBits(), ~log.getLeastSignificantBits());
+        return write(FENCES, id, row(value, epoch), true);
     }
 
     CompletionStage<Void> write(Limit limit, boolean isSynced) {

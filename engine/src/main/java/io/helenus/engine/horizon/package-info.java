@@ -9,6 +9,7 @@
 /// | `ReplicaFence` | a replica's check of a write against its fence |
 /// | `ChangeHold`, `ChangeHolds`, `Holds`, `HoldEntry` | the hold of an LWT or transaction on its coordinator, on a replica, and as bytes |
 /// | `HorizonFinder` | finds the horizon of one table |
+/// | `FenceRound`, `SnapshotFence` | fence the writes in flight before a scan, on the coordinator and on each node |
 /// | `HorizonReplica`, `HorizonMessages`, `HorizonRows` | serve the requests, carry them, and store the state |
 /// | `ClockRounds`, `QuorumRound`, `Quorums`, `SharedRounds` | read the clocks of quorums, with shared requests |
 ///
@@ -34,6 +35,24 @@
 /// acknowledged it. So safety rests on step 3 and not on clocks. Step 2 makes the fence fail only the writes of a coordinator
 /// that the reader's coordinator cannot reach.
 ///
+/// # A snapshot
+///
+/// A scan after `SINCE now()` must find every acknowledged write that the feed lacks from that position on. Those are the writes
+/// before the horizon, and the writes without a change, whose coordinator did not know of the feed. So `SINCE now()` *fences
+/// the feed* on all live nodes, and needs a quorum of every range. From then on, although they store it, a fenced node does not
+/// acknowledge:
+///
+/// | write | checked by |
+/// |---|---|
+/// | as a replica, a write before the horizon, or without a change | `ReplicaFence` |
+/// | as a replica, a write or Paxos request from a metadata epoch before the feed's first fence | `ReplicaRequest` |
+/// | as a coordinator, a write that was bound before the feed was enabled | `ChangeOrder.requireCaptured` |
+///
+/// If all nodes are fenced, every acknowledgement precedes the scan. Otherwise an unfenced replica can complete a quorum whose
+/// fenced members acknowledged earlier, until the write's deadline. The fenced nodes report when they last stored a write of each
+/// coordinator, and `SINCE now()` waits out the deadlines of the coordinators that are unfenced or have open writes. An
+/// unfenced coordinator fails a write that predates the feed if it is an LWT, a transaction, or has taken over 250 ms.
+///
 /// # Holds
 ///
 /// A decided LWT or a committed transaction cannot fail, and another node may write it at any later time. So before the
@@ -58,7 +77,8 @@
 ///
 /// # Messages
 ///
-/// All are of internode version 6. Integers are big-endian, and times are microseconds since 1970.
+/// All are of internode version 6, but `CHANGE_FENCE` needs version 7 on all nodes and is otherwise skipped.
+/// Integers are big-endian, and times are microseconds since 1970.
 ///
 /// | verb | request | response |
 /// |---|---|---|
@@ -67,6 +87,7 @@
 /// | `CHANGE_HOLD` | hold | i64 clock |
 /// | `CHANGE_HOLD`, one-way | the id of a hold to release | |
 /// | `CHANGE_STATE` | empty | i64 clock · holds, to the end |
+/// | `CHANGE_FENCE` | u128 log id · i64 horizon | i64 origin, 0 with open writes · i64 ns since the first fence · (i64 origin · i64 ns since its last write), to the end |
 ///
 /// Failure codes: 257 the time is too far in the future, 256 any other error.
 ///
@@ -81,6 +102,7 @@
 /// |---|---|---|
 /// | `change feed limit` | the id of `system.paxos` | u8 version (1) · i64 limit |
 /// | `change feed holds` | the hold's id | the hold |
+/// | `change feed fences` | the log's id, its second half inverted | u8 version (1) · u128 log id · i64 metadata epoch |
 @NullMarked
 package io.helenus.engine.horizon;
 

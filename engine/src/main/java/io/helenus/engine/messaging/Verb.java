@@ -63,6 +63,8 @@ public enum Verb {
     CHANGE_DRAIN(95, false, Duration.ofSeconds(10)),
     CHANGE_HOLD(96, false, Duration.ofSeconds(10)),
     CHANGE_STATE(97, false, Duration.ofSeconds(10)),
+    /// Since version 7: fence the writes in flight before a scan; see [io.helenus.engine.horizon].
+    CHANGE_FENCE(171, false, Duration.ofSeconds(10)),
     /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.archive].
     ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
     /// Since version 7: compare the marker of a directory, and unwrap a file's key; see [io.helenus.engine.location].

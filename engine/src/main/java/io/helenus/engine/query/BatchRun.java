@@ -10,6 +10,7 @@ import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.metrics.Counts;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.RequestHandler.BatchKind;
@@ -201,11 +202,13 @@ final class BatchRun {
             }
             IntConsumer counter = counter(end());
             worker.collector.tellSampler(meter);
+            Runnable capture = captureCheck(type);
             WriteCompletion waiting =
-                    new BatchWaiting(batch.later(), request, type, turn, answer, counter);
+                    new BatchWaiting(batch.later(), request, type, turn, answer, capture, counter);
             if (!write(mutations, waiting)) {
                 return Outcome.LATER;
             }
+            capture.run();
             counter.accept(worker.slot);
         }
         body.writeBytes(answer);
@@ -220,6 +223,19 @@ final class BatchRun {
         return counts()
                 ? coordinator.add(worker.reads, mutations, end)
                 : coordinator.write(mutations, end);
+    }
+
+    /// Throws if the write must not be acknowledged; see [ChangeOrder#requireCaptured].
+    Runnable captureCheck(WriteType type) {
+        ChangeOrder order = coordinator.changeOrder();
+        ReplicatedTable[] tables = worker.collector.tables();
+        ConsistencyLevel level = request.consistency;
+        long begun = begunMicros;
+        return () -> {
+            for (ReplicatedTable table : tables) {
+                order.requireCaptured(table, level, type, begun);
+            }
+        };
     }
 
     private RequestMeter.BatchEnd end() {
@@ -301,6 +317,7 @@ final class BatchRun {
 
     private static final class BatchWaiting extends WaitingWrite {
         private final byte[] answer;
+        private final Runnable capture;
         private final IntConsumer meter;
 
         /// @param meter counts it in the given slot
@@ -310,10 +327,17 @@ final class BatchRun {
                 WriteType type,
                 @Nullable Turn turn,
                 byte[] answer,
+                Runnable capture,
                 IntConsumer meter) {
             super(later, request, type, turn);
             this.answer = answer;
+            this.capture = capture;
             this.meter = meter;
+        }
+
+        @Override
+        void requireCaptured() {
+            capture.run();
         }
 
         @Override

@@ -1,6 +1,8 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.ConditionalWrite;
 import io.helenus.engine.paxos.PaxosRequest;
 import io.helenus.engine.replica.PartitionLocks.Turn;
@@ -79,6 +81,12 @@ final class SpreadDecision implements ConditionalWrite {
     @Override
     public void ended(boolean isWritten) {
         if (isWritten) {
+            try {
+                run.captureCheck(WriteType.CAS).run();
+            } catch (CqlException e) {
+                failed(e);
+                return;
+            }
             run.countChange();
         } else {
             run.countConditional(worker.slot);

@@ -3,6 +3,7 @@ package io.helenus.engine.query;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.request.RequestDeadline;
+import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.PaxosKey;
 import io.helenus.engine.placement.ReplicatedTable;
@@ -92,6 +93,7 @@ final class TransactionalBatch implements Transaction {
         RequestDeadline deadline = batch.request().deadline;
         body.writeBytes((deadline == null ? protocol.get() : deadline.call(protocol)).result());
         if (isApplied) {
+            run.captureCheck(WriteType.CAS).run();
             run.countChange();
         } else {
             run.countConditional(worker.slot);

@@ -46,6 +46,9 @@ abstract class WaitingWrite extends WriteCompletion {
         return second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
     }
 
+    /// @throws CqlException if the write must not be acknowledged, because a change feed lacks it
+    abstract void requireCaptured();
+
     /// Counts the write.
     abstract void measure();
 
@@ -56,6 +59,12 @@ abstract class WaitingWrite extends WriteCompletion {
 
     @Override
     protected void written() {
+        try {
+            requireCaptured();
+        } catch (CqlException e) {
+            notWritten(e);
+            return;
+        }
         endTurn();
         measure();
         later.done(answer(), concat(warnings, addedWarnings));

@@ -126,6 +126,7 @@ final class Writing {
         if (!isDone) {
             return Outcome.LATER;
         }
+        coordinator.changeOrder().requireCaptured(table, request.consistency, type, begun);
         body.writeBytes(VOID);
         request.elapsedMicros = meter.write(worker.slot, table, bound, request.client, begun);
         return Outcome.DONE;
@@ -193,6 +194,11 @@ final class Writing {
             this.table = table;
             this.begunMicros = begunMicros;
             client = request.client;
+        }
+
+        @Override
+        void requireCaptured() {
+            coordinator.changeOrder().requireCaptured(table, consistency(), type(), begunMicros);
         }
 
         @Override

@@ -11,4 +11,10 @@ public interface ChangeFence {
     /// @param isFenced whether the write must fail, although it is stored, if a consumer has passed its change time
     /// @return the callback to give to storage; the same one if the batch has no changes
     WriteCallback guard(WriteBatch batch, boolean isFenced, WriteCallback callback);
+
+    /// A coordinator at an earlier metadata epoch gets no acknowledgement: it may not know of a feed, and so write without a
+    /// change what a snapshot of that feed has missed.
+    default long oldestEpoch() {
+        return 0;
+    }
 }

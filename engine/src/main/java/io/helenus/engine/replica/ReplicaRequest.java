@@ -116,6 +116,14 @@ public final class ReplicaRequest extends ReplicaTask
     }
 
     private void answer(ByteBuffer answer) {
+        if (message.epoch() < server.writes().oldestEpoch()
+                && (verb == Verb.PAXOS || (verb == Verb.WRITE && origin() == WriteOrigin.CLIENT))) {
+            refused(
+                    ReplicaServer.FAILED,
+                    "Coordinator %s is at metadata epoch %d, and a change feed has been enabled since; repeat the write"
+                            .formatted(from, message.epoch()));
+            return;
+        }
         if (!finish()) {
             return;
         }

@@ -183,6 +183,10 @@ public final class ReplicaServer {
         }
     }
 
+    ReplicaWriter writes() {
+        return writes;
+    }
+
     ReplicaAdmission admission() {
         return admission;
     }

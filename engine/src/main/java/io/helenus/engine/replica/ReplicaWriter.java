@@ -49,6 +49,11 @@ public final class ReplicaWriter {
         fence = changes;
     }
 
+    /// @see ChangeFence#oldestEpoch
+    long oldestEpoch() {
+        return fence.oldestEpoch();
+    }
+
     /// Admits a payload and applies it.
     ///
     /// @param callback always called, perhaps within this call

@@ -46,6 +46,11 @@ final class AttemptChanges {
     /// Marks and stamps the mutations in place. To be called while the home's promise and all locks are held, so that the
     /// time is later than that of every earlier write to the partitions.
     void record(MutationBatch writes, Snapshot snapshot) {
+        for (int i = 0; i < writes.count(); i++) {
+            if (ChangeOrder.predatesFeed(writes.table(i))) {
+                throw services.timeout(0); // not applied; the retry is bound to the new schema
+            }
+        }
         if (!StampedWrites.needsStamp(writes)) { // an ordinary statement has marked its own
             UUID id = new UUID(lock.attempt().number(), lock.attempt().nonce());
             ChangeCapture.mark(writes, snapshot::open, services.calls().nowSeconds(), id);

@@ -41,6 +41,16 @@ public final class ChangeReader {
         return Objects.requireNonNull(await(order.horizon(base, level)));
     }
 
+    /// Makes a horizon the start of a feed that follows a scan; see [ChangeOrder#fence].
+    ///
+    /// @throws CqlException a read timeout, if there is no horizon or too few replicas respond
+    public void fence(ReplicatedTable base, ConsistencyLevel level, long horizon) {
+        if (horizon == NO_HORIZON
+                || !Boolean.TRUE.equals(await(order.fence(base, level, horizon)))) {
+            throw timeout(base, level);
+        }
+    }
+
     /// Checks a horizon that a client has sent back. Replicas refuse writes before the horizon that they are read with, so
     /// one that no node has found would make concurrent writes fail.
     ///
@@ -52,7 +62,7 @@ public final class ChangeReader {
     }
 
     /// The error for a query that needs a horizon when none is known.
-    public CqlException timeout(ReplicatedTable base, ConsistencyLevel level) {
+    private CqlException timeout(ReplicatedTable base, ConsistencyLevel level) {
         return calls.failures().readTimeout(level, 0, base.replicas().required(level));
     }
 

@@ -59,9 +59,7 @@ public final class ChangeQueries {
                     case SinceClause.AtPosition(FeedPosition position) -> position;
                     case SinceClause.AtTime(long micros) -> FeedPosition.before(micros);
                     case SinceClause.Now _ -> {
-                        if (horizon == ChangeReader.NO_HORIZON) {
-                            throw reader.timeout(plan.base(), request.consistency);
-                        }
+                        reader.fence(plan.base(), request.consistency, horizon);
                         yield FeedPosition.before(horizon + 1);
                     }
                 };

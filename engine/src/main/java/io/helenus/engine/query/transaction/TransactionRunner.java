@@ -6,6 +6,7 @@ import io.helenus.engine.auth.Authorizer;
 import io.helenus.engine.auth.Permission;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.coordinator.request.RequestDeadline;
+import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.BoundValues;
@@ -22,6 +23,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.ratelimit.PartitionAdmission;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.tracing.Trace;
+import io.helenus.engine.transaction.Participant;
 import io.helenus.engine.transaction.RequestToken;
 import io.helenus.engine.transaction.TransactionResult;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -29,6 +31,7 @@ import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +90,12 @@ public final class TransactionRunner {
                 "Executing a transaction over %d partitions"
                         .formatted(transaction.participants().size()));
         TransactionResult result = execute(transaction, request);
+        for (Participant each :
+                transaction.isReadOnly() ? List.<Participant>of() : transaction.participants()) {
+            coordinator
+                    .changeOrder()
+                    .requireCaptured(each.table(), request.consistency, WriteType.CAS, 0);
+        }
         request.trimWarnings(WARNINGS_MAX);
         if (result.isReplay()) {
             request.warn(

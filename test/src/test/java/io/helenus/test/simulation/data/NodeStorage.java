@@ -177,6 +177,19 @@ public final class NodeStorage implements StorageListener {
             if (store != null) {
                 store.alter(settings(table));
                 compactions.opened(store, table);
+                openNewLog(store, table);
+            }
+        }
+    }
+
+    private void openNewLog(TableStore store, TableSchema table) {
+        TableSchema log = table.changeLog();
+        if (log != null && engine.table(log.id()) == null) {
+            try {
+                openTable(log);
+                store.logChangesTo(new ChangeLogWriter(table, engine.table(log.id())));
+            } catch (IOException e) {
+                process.fail("a change log cannot be opened", e);
             }
         }
     }
