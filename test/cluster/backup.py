@@ -3,11 +3,14 @@
 
 With S3 (SeaweedFS, from test/s3/server.py), the backup also meets faults of the store. A second backup of the
 unchanged cluster must upload less than 1 % of its size. The two nodes get a backup taken with a node down.
+Before that, both clusters are restored from the archive, as of a moment in the midst of transactions and
+other writes, and compared with a model.
 Needs python3-cassandra.
 
     test/cluster/backup.py s3|directory [ADDRESS_PREFIX]      (default: 127.0.29.)
 """
 
+import base64
 import json
 import logging
 import os
@@ -23,7 +26,9 @@ import time
 import urllib.request
 import warnings
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
+from datetime import datetime, timezone
 from pathlib import Path
 from typing import Any
 
@@ -37,6 +42,7 @@ logging.getLogger("cassandra").setLevel(logging.CRITICAL)
 
 ROOT = Path(__file__).resolve().parents[2]
 PREFIX = sys.argv[2] if len(sys.argv) > 2 else "127.0.29."
+HTTP = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 ROWS, GROUPS, COUNTERS = 2000, 10, 50
 # A compaction between two backups would change the SSTables of an unchanged table.
 MANUAL = "WITH compaction = {'class': 'SizeTieredCompactionStrategy', 'enabled': false}"
@@ -64,8 +70,22 @@ SCHEMA = [
     "CREATE SERVICE LEVEL \"Reports\" WITH shares = 100 AND timeout = 30s AND requests_per_second = 5000",
     "ATTACH SERVICE LEVEL \"Reports\" TO staff",
 ]
+ACCOUNTS, BALANCE, STEPS = 10, 100, 30
+BANK = [
+    "CREATE KEYSPACE bank WITH replication = {'class': 'NetworkTopologyStrategy', 'dc1': 2}",
+    "CREATE TABLE bank.accounts (id int PRIMARY KEY, balance int) WITH transactional_mode = 'full'",
+    "CREATE TABLE bank.busy (id int PRIMARY KEY, balance int) WITH transactional_mode = 'full'",
+    "CREATE TABLE bank.visits (id int PRIMARY KEY, n counter)",
+    "CREATE TABLE bank.notes (id int PRIMARY KEY, g int) WITH cdc = {'enabled': true}",
+    "CREATE MATERIALIZED VIEW bank.by_g AS SELECT * FROM bank.notes WHERE g IS NOT NULL AND id IS NOT NULL"
+    " PRIMARY KEY (g, id)",
+    "CREATE TABLE bank.carts (id int PRIMARY KEY, item int) WITH conflict_resolution = 'siblings'",
+    "CREATE TABLE bank.history (id int PRIMARY KEY, v int) WITH cold_storage = {'after': '1d'}"
+    " AND compaction = {'class': 'TimeWindowCompactionStrategy'}",
+]
+Model = dict[str, set[tuple[int, int]]]  # the rows of each table
 CATALOG = [
-    "DESCRIBE KEYSPACE shop WITH INTERNALS",
+    "DESCRIBE KEYSPACE shop",
     "LIST ROLES",
     "LIST ALL PERMISSIONS OF \"Ann O'Neil\"",
     "LIST ALL SERVICE LEVELS",
@@ -108,8 +128,7 @@ class Store:
             self.location = f"s3://helenus/backups?endpoint={self.endpoint}"
 
     def control(self, method: str, path: str) -> str:
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}))
-        with opener.open(urllib.request.Request(self.endpoint + path, method=method), timeout=60) as response:
+        with HTTP.open(urllib.request.Request(self.endpoint + path, method=method), timeout=60) as response:
             return response.read().decode()
 
     @contextmanager
@@ -148,6 +167,7 @@ class Store:
 
 class Nodes:
     def __init__(self, count: int, first: int) -> None:
+        self.count = count
         self.data = work / f"cluster{count}"
         self.address = f"{PREFIX}{first}"
         self.options = ["--host", self.address, "--cqlshrc", self.data / "security/cqlshrc"]
@@ -155,10 +175,26 @@ class Nodes:
     def backup(self, *arguments: object, code: int = 0) -> str:
         return helenus("backup", *arguments, *self.options, code=code)
 
+    def password(self) -> str:
+        return (self.data / "security/credentials").read_text().split("password = ")[1].strip()
+
+    def admin(self, address: str, path: str, body: dict[str, object] | None = None) -> Any:
+        login = base64.b64encode(f"cassandra:{self.password()}".encode()).decode()
+        data = None if body is None else json.dumps(body).encode()
+        headers = {"Authorization": f"Basic {login}", "Content-Type": "application/json"}
+        request = urllib.request.Request(f"http://{address}:7199/v1/{path}", data, headers)
+        with HTTP.open(request, timeout=240) as response:
+            return json.load(response)
+
+    def start(self, *settings: str) -> None:
+        timeouts = [f"{kind}_request_timeout=60s" for kind in ("read", "range", "write", "counter_write")]
+        options = [f"--set={each}" for each in (*settings, *timeouts, "user_defined_functions_enabled=true")]
+        helenus("cluster", "start", "--secure", "--nodes", f"dc1:{self.count}", "--data", self.data,
+                "--first-address", self.address, *options)
+
     @contextmanager
     def session(self, user: str = "cassandra", password: str = "") -> Iterator[Any]:
-        credentials = (self.data / "security/credentials").read_text()
-        login = PlainTextAuthProvider(user, password or credentials.split("password = ")[1].strip())
+        login = PlainTextAuthProvider(user, password or self.password())
         tls = ssl.create_default_context(cafile=self.data / "security/ca.pem")
         tls.check_hostname = False
         with Cluster([self.address], ssl_context=tls, auth_provider=login, connect_timeout=60,
@@ -173,11 +209,8 @@ class Nodes:
 @contextmanager
 def cluster(count: int, first: int, *settings: str) -> Iterator[Nodes]:
     nodes = Nodes(count, first)
-    timeouts = [f"{kind}_request_timeout=60s" for kind in ("read", "range", "write", "counter_write")]
-    options = [f"--set={each}" for each in (*settings, *timeouts, "user_defined_functions_enabled=true")]
     try:
-        helenus("cluster", "start", "--secure", "--nodes", f"dc1:{count}", "--data", nodes.data,
-                "--first-address", nodes.address, *options)
+        nodes.start(*settings)
         yield nodes
     finally:
         helenus("cluster", "stop", "--data", nodes.data)
@@ -275,6 +308,100 @@ def verify(store: Store, summary: dict[str, Any]) -> None:
     step("verify names a damaged and a missing object")
 
 
+def open_bank(nodes: Nodes, session: Any) -> None:
+    """Fills the tables that are restored only from the archive, and moves one of them to cold storage."""
+    for statement in BANK:
+        session.execute(statement)
+    for key in range(ACCOUNTS):
+        for table in "accounts", "busy":
+            session.execute(f"INSERT INTO bank.{table} (id, balance) VALUES ({key}, {BALANCE})")
+    for key in range(2 * STEPS):
+        session.execute(f"INSERT INTO bank.history (id, v) VALUES ({key}, {key}) USING TIMESTAMP 1000000")
+    addresses = [f"{PREFIX}{number}" for number in (1, 2, 3)]
+    history: dict[str, object] = {"keyspace": "bank", "tables": ["history"]}
+    for address in addresses:
+        nodes.admin(address, "flush", history)
+    for address in addresses:
+        nodes.admin(address, "repair/await", {"id": nodes.admin(address, "repair", history)["id"]})
+    for address in addresses:
+        nodes.admin(address, "cold-storage/move", {})
+        tables = nodes.admin(address, "cold-storage")["tables"]
+        assert sum(table["sstables"]["cold"] for table in tables), tables
+
+
+def transfer(session: Any, table: str, payer: int, payee: int, amount: int) -> None:
+    session.execute(f"BEGIN TRANSACTION UPDATE bank.{table} SET balance = balance - {amount}"
+                    f" WHERE id = {payer}; UPDATE bank.{table} SET balance = balance + {amount}"
+                    f" WHERE id = {payee}; COMMIT TRANSACTION")
+
+
+def run_bank(session: Any) -> tuple[str, Model]:
+    """Returns a moment halfway through the writes, and the rows then. Transfers in `busy` span it."""
+    balances = dict.fromkeys(range(ACCOUNTS), BALANCE)
+    visits: dict[int, int] = {}
+    notes: dict[int, int] = {}
+    history = {key: key for key in range(2 * STEPS)}
+    carts: set[tuple[int, int]] = set()
+    choices, stop = random.Random(1), threading.Event()
+
+    def write(number: int) -> None:
+        payer, payee = choices.sample(range(ACCOUNTS), 2)
+        transfer(session, "accounts", payer, payee, number)
+        balances[payer] -= number
+        balances[payee] += number
+        session.execute(f"UPDATE bank.visits SET n = n + {number} WHERE id = {payer}")
+        visits[payer] = visits.get(payer, 0) + number
+        session.execute(f"INSERT INTO bank.notes (id, g) VALUES ({payer}, {number})")
+        notes[payer] = number
+        session.execute(f"DELETE FROM bank.notes WHERE id = {payee}")
+        notes.pop(payee, None)
+        session.execute(f"INSERT INTO bank.carts (id, item) VALUES ({payer}, {number})")
+        carts.add((payer, number))
+        session.execute(f"DELETE FROM bank.history WHERE id = {number}")
+        del history[number]
+
+    def keep_busy() -> None:
+        others = random.Random(2)
+        while not stop.is_set():
+            payer, payee = others.sample(range(ACCOUNTS), 2)
+            transfer(session, "busy", payer, payee, others.randint(1, 50))
+
+    with ThreadPoolExecutor() as threads:
+        busy = threads.submit(keep_busy)
+        try:
+            for number in range(STEPS):
+                write(number)
+            moment = datetime.now(timezone.utc).isoformat(timespec="milliseconds")
+            tables = {"accounts": balances, "visits": visits, "notes": notes, "history": history}
+            model = {name: set(rows.items()) for name, rows in tables.items()} | {"carts": set(carts)}
+            time.sleep(0.002)  # the moment's millisecond ends
+            for number in range(STEPS, STEPS + 5):
+                write(number)
+        finally:
+            stop.set()
+        busy.result()
+    return moment, model
+
+
+def check_bank(nodes: Nodes, model: Model) -> None:
+    with nodes.session() as session:
+        def rows(query: str) -> list[tuple[Any, ...]]:
+            return sorted(map(tuple, session.execute(query)))
+
+        session.default_consistency_level = ConsistencyLevel.ONE  # no read repair hides a missing row
+        for table, expected in model.items():
+            assert rows(f"SELECT * FROM bank.{table}") == sorted(expected), table
+        assert rows("SELECT id, g FROM bank.by_g") == sorted(model["notes"])
+        busy = [balance for balance, in rows("SELECT balance FROM bank.busy")]
+        assert sum(busy) == ACCOUNTS * BALANCE and set(busy) != {BALANCE}, busy
+        session.default_consistency_level = ConsistencyLevel.QUORUM
+        assert rows("SELECT operation() FROM CHANGES OF bank.notes") == [("load",)]
+        transfer(session, "accounts", 0, 1, 1)
+        key, count = min(model["visits"])
+        session.execute(f"UPDATE bank.visits SET n = n + 1 WHERE id = {key}")
+        assert rows(f"SELECT n FROM bank.visits WHERE id = {key}") == [(count + 1,)]
+
+
 def check(nodes: Nodes, expected: list[list[str]], events: int) -> None:
     with nodes.session() as session:
         assert catalog(session) == expected, (catalog(session), expected)
@@ -305,6 +432,20 @@ def check(nodes: Nodes, expected: list[list[str]], events: int) -> None:
         raise AssertionError("a restored role has gained a permission")
 
 
+def check_secrets(nodes: Nodes, key: Path, restore: list[str]) -> None:
+    """The key that the command has sent is in no log, and only a superuser may send one."""
+    text = key.read_text().split()[-1]
+    sent = base64.b64encode(bytes.fromhex(text)).decode() if len(text) == 64 else text
+    logs = "".join(file.read_text() for file in nodes.data.rglob("*.log"))
+    assert '"master_keys":***' in logs.replace(" ", "") and sent not in logs
+    with nodes.session() as session:
+        session.execute("CREATE ROLE operator WITH LOGIN = true AND PASSWORD = 'secret'")
+        session.execute("GRANT ALL ON ALL MBEANS TO operator")
+        output = nodes.backup(*restore, "-u", "operator", "-pw", "secret", code=1)
+        assert "operator is not a superuser" in output, output
+        session.execute("DROP ROLE operator")
+
+
 def main(kind: str, cleanup: ExitStack) -> None:
     store = Store(kind, cleanup)
     key = work / "master.key"
@@ -312,23 +453,47 @@ def main(kind: str, cleanup: ExitStack) -> None:
     section = "transparent_data_encryption_options"
     encrypted = [f"{section}.enabled=true", f"{section}.key_file={key}"]
     # The archive would upload the same objects, and hide the damage that this test does to them.
-    settings = [f"backup_location={store.location}", "archive_retention=0s", *encrypted]
-    with cluster(3, 1, *settings) as nodes, nodes.session() as session:
-        fill(nodes, session)
-        expected = catalog(session)
-        step("three nodes have their rows")
-        events = back_up_under_load(nodes, session, store)
-        summary = back_up_unchanged(nodes, store)
+    archiving = [f"backup_location={store.location}", *encrypted]
+    with cluster(3, 1, *archiving, "archive_retention=0s") as nodes:
+        with nodes.session() as session:
+            fill(nodes, session)
+            expected = catalog(session)
+            step("three nodes have their rows")
+            events = back_up_under_load(nodes, session, store)
+            summary = back_up_unchanged(nodes, store)
+            open_bank(nodes, session)
+        helenus("cluster", "stop", "--data", nodes.data)
+        verify(store, summary)
+        nodes.start(*archiving, "archive_retention=1d")
+        with nodes.session() as session:
+            session.execute("SELECT * FROM system_views.restorable_windows")  # waits for the first bases
+            moment, model = run_bank(session)
+            session.execute("DROP KEYSPACE bank")
+            session.execute("SELECT * FROM system_views.restorable_windows")  # uploads the log
+        step(f"the archive has {moment}")
         helenus("cluster", "kill", f"{PREFIX}3", "--data", nodes.data)
         output = nodes.backup("create", "--name", "degraded")
         assert f"Node {PREFIX}3:7000 was left out" in output and "at least 1 replica" in output, output
         step("a backup with a node down is complete")
-    verify(store, summary)
+        for number in 1, 2:
+            helenus("cluster", "kill", f"{PREFIX}{number}", "--data", nodes.data)
+    # The two nodes have no location and no key; the five are configured like the lost ones.
     for count, first, name in (2, 11, "degraded"), (5, 21, "loaded"):
-        with cluster(count, first) as nodes:
+        settings = archiving if count == 5 else []
+        restore = ["restore", "--from", store.location, *([] if settings else ["--key-file", str(key)])]
+        with cluster(count, first, *settings) as nodes:
+            nodes.backup(*restore, "--at", moment)
+            if not settings:
+                assert "Restored 0 tables" in nodes.backup(*restore, "--at", moment)
+                check_secrets(nodes, key, [*restore, "--at", moment])
+            check_bank(nodes, model)
+            check(nodes, expected, events)
+            step(f"{count} nodes have everything as of {moment}")
+            with nodes.session() as session:
+                session.execute("DROP KEYSPACE shop")
             with store.fault("truncate&method=GET&every=3&count=10"):
-                nodes.backup("restore", "--from", store.location, "--name", name, "--key-file", key,
-                             "--work", work)
+                output = nodes.backup(*restore, "--name", name)
+            assert "through this machine" not in output, output
             check(nodes, expected, events)
             step(f"{count} nodes have everything of backup {name}")
 

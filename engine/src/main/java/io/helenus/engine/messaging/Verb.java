@@ -72,6 +72,8 @@ public enum Verb {
     UNWRAP_KEY(142, false, Duration.ofSeconds(10)),
     /// Since version 7: the keys of a restore's source; one-way, see [io.helenus.engine.restore].
     RESTORE_KEYS(126, false, Duration.ofSeconds(10)),
+    /// Since version 7: whether a node finds the source of a restore; see [io.helenus.engine.recovery].
+    FIND_RESTORE_SOURCE(127, false, Duration.ofSeconds(10)),
     /// Since version 6: wait for hint and batchlog replay; see [io.helenus.engine.activation].
     DRAIN_WRITES(105, false, Duration.ofSeconds(20)),
 

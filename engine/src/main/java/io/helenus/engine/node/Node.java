@@ -672,7 +672,7 @@ public final class Node implements AutoCloseable {
                     Objects.requireNonNull(admin).connect(messages);
                     Objects.requireNonNull(backups).connect(messages);
                     activation.connect(messages);
-                    restore.service().connect(messages);
+                    restore.connect(messages, peers::isUp);
                 });
         return !agreed.hasOthers();
     }
@@ -776,6 +776,7 @@ public final class Node implements AutoCloseable {
                         NodeEncryption.routes(files, options, engine),
                         access().routes(),
                         Objects.requireNonNull(backups).routes(),
+                        restore.routes(),
                         Objects.requireNonNull(cold).routes(),
                         new MetricsRoute(metrics.registry()).routes(),
                         SlowQueryRoutes.of(metrics.slowQueries()),

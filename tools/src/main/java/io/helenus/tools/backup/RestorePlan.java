@@ -1,6 +1,5 @@
 package io.helenus.tools.backup;
 
-import io.helenus.cql.CqlWords;
 import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.backup.BackupManifest;
 import io.helenus.engine.backup.BackupRepository;
@@ -8,11 +7,11 @@ import io.helenus.engine.backup.CompleteBackup;
 import io.helenus.engine.backup.NodeManifest;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.bulk.TokenRanges;
+import io.helenus.engine.recovery.RestoreSelection;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.tools.bulk.TableOption;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,7 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
-/// The part of a backup that is to be restored.
+/// The part of a backup that a [LoadingRestore] restores.
 ///
 /// @param keyspaces those that are selected, or have a selected table
 record RestorePlan(List<Keyspace> keyspaces) {
@@ -39,25 +38,12 @@ record RestorePlan(List<Keyspace> keyspaces) {
     /// @param ranges the tokens for which the SSTable is valid
     record Source(UUID hostId, StoredObject object, TokenRanges ranges) {}
 
-    /// The values of `--keyspace` and `--table`; none of either selects everything.
-    record Selection(List<String> keyspaces, List<TableOption> tables) {
-        boolean isAll() {
-            return keyspaces.isEmpty() && tables.isEmpty();
-        }
-
-        private boolean hasWhole(String keyspace) {
-            return isAll() || keyspaces.contains(keyspace);
-        }
-
-        private boolean has(TableSchema table) {
-            return hasWhole(table.keyspace())
-                    || tables.contains(new TableOption(table.keyspace(), table.name()));
-        }
-    }
-
     /// @throws BackupException if the backup lacks something that is selected
     static RestorePlan of(
-            BackupRepository repository, CompleteBackup backup, Schema schema, Selection selection)
+            BackupRepository repository,
+            CompleteBackup backup,
+            Schema schema,
+            RestoreSelection selection)
             throws IOException {
         Map<UUID, NodeManifest> nodes = new LinkedHashMap<>();
         for (BackupManifest.Node node : backup.manifest().nodes()) {
@@ -76,7 +62,10 @@ record RestorePlan(List<Keyspace> keyspaces) {
             }
         }
         RestorePlan plan = new RestorePlan(keyspaces);
-        plan.requireAll(selection, backup.header().name(), schema);
+        selection.requireIn(
+                "Backup '%s'".formatted(backup.header().name()),
+                schema,
+                plan.tables().stream().map(Table::schema).toList());
         return plan;
     }
 
@@ -104,28 +93,6 @@ record RestorePlan(List<Keyspace> keyspaces) {
             }
         }
         return Optional.of(new Table(schema, List.copyOf(distinct.values())));
-    }
-
-    private void requireAll(Selection selection, String backup, Schema schema)
-            throws BackupException {
-        for (String name : selection.keyspaces()) {
-            if (keyspaces.stream().noneMatch(keyspace -> keyspace.schema().name().equals(name))) {
-                throw new BackupException(
-                        "Backup '%s' has no keyspace %s"
-                                .formatted(backup, CqlWords.identifier(name)));
-            }
-        }
-        for (TableOption name : selection.tables()) {
-            TableSchema table = schema.table(name.keyspace(), name.name());
-            if (table != null && table.isView()) {
-                throw new BackupException(
-                        "%s is a materialized view; restoring its base table restores it"
-                                .formatted(name));
-            }
-            if (tables().stream().noneMatch(planned -> planned.schema().equals(table))) {
-                throw new BackupException("Backup '%s' has no table %s".formatted(backup, name));
-            }
-        }
     }
 
     List<Table> tables() {

@@ -1,10 +1,8 @@
 package io.helenus.tools.backup;
 
 import io.helenus.cql.StatementSplitter;
-import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.describe.KeyspaceText;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.tools.migrate.Cql;
 import java.io.IOException;
@@ -44,7 +42,10 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
     void run(RestorePlan plan, Existing policy) throws IOException {
         Set<UUID> existing = existingTables(plan, policy);
         for (RestorePlan.Keyspace keyspace : plan.keyspaces()) {
-            createKeyspace(keyspace);
+            cluster.createKeyspace(
+                    keyspace.schema(),
+                    keyspace.isWhole(),
+                    keyspace.tables().stream().map(RestorePlan.Table::schema).toList());
             for (RestorePlan.Table planned : keyspace.tables()) {
                 TableSchema table = planned.schema();
                 if (!existing.contains(table.id())) {
@@ -93,7 +94,7 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
     private void setGracePeriod(RestorePlan.Table planned, int seconds) throws IOException {
         TableSchema table = planned.schema();
         if (planned.sources().size() > 1 && mayAlter(table)) {
-            execute(
+            cluster.execute(
                     "ALTER TABLE %s WITH gc_grace_seconds = %d"
                             .formatted(Cql.name(table.keyspace(), table.name()), seconds));
         }
@@ -108,6 +109,12 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
                 continue;
             }
             existing.add(table.id());
+            // The rows of the backup would be added to increments that may be the same.
+            if (policy == Existing.MERGE && table.isCounter() && cluster.hasRows(table)) {
+                throw new TableExistsException(
+                        "Cannot merge into counter table %s: it may have the backup's increments already. Truncate or drop it first"
+                                .formatted(table));
+            }
             boolean isResumable = journal.hasBegun(table);
             if (policy != Existing.MERGE && !(policy == Existing.RESUME && isResumable)) {
                 throw new TableExistsException(
@@ -122,50 +129,26 @@ record SchemaRestore(TargetCluster cluster, RestoreJournal journal) {
         return existing;
     }
 
-    private void createKeyspace(RestorePlan.Keyspace keyspace) throws IOException {
-        KeyspaceSchema schema = keyspace.schema();
-        if (!cluster.has(schema)) {
-            String rejection = cluster.tryExecute(KeyspaceText.keyspace(schema));
-            if (rejection != null) {
-                throw new BackupException(
-                        "Cannot create keyspace %s: %s. To restore with another replication, create the keyspace first"
-                                .formatted(schema.name(), rejection));
-            }
-        }
-        // A column's mask may be a user-defined function.
-        boolean hasMasks =
-                keyspace.tables().stream()
-                        .flatMap(table -> table.schema().columns().stream())
-                        .anyMatch(column -> column.mask() != null);
-        if (keyspace.isWhole() || hasMasks) {
-            for (String statement : KeyspaceText.typesAndFunctions(schema)) {
-                execute(statement);
-            }
-        }
-    }
-
     /// A table with dropped columns takes several statements, which cannot be repeated.
     private void createTable(KeyspaceSchema keyspace, TableSchema table) throws IOException {
-        String script =
-                Stream.concat(Stream.of(table), keyspace.viewsOf(table).stream())
-                        .map(each -> SnapshotText.of(each, keyspace))
-                        .collect(Collectors.joining("\n"));
-        List<StatementSplitter.Statement> statements = StatementSplitter.split(script).statements();
+        List<String> statements = statements(keyspace, table);
         for (int i = 0; i < statements.size(); i++) {
             String step = "statement " + i;
             if (!journal.has(table, step)) {
-                execute(statements.get(i).text());
+                cluster.execute(statements.get(i));
                 journal.add(table, step);
             }
         }
     }
 
-    private void execute(String statement) throws IOException {
-        String rejection = cluster.tryExecute(statement);
-        if (rejection != null) {
-            throw new BackupException(
-                    "The cluster rejected '%s …': %s"
-                            .formatted(statement.lines().findFirst().orElse(""), rejection));
-        }
+    /// The statements that create a table with its indexes and views.
+    static List<String> statements(KeyspaceSchema keyspace, TableSchema table) {
+        String script =
+                Stream.concat(Stream.of(table), keyspace.viewsOf(table).stream())
+                        .map(each -> SnapshotText.of(each, keyspace))
+                        .collect(Collectors.joining("\n"));
+        return StatementSplitter.split(script).statements().stream()
+                .map(StatementSplitter.Statement::text)
+                .toList();
     }
 }

@@ -15,17 +15,24 @@ record WorkDirectory(Path path) {
 
     /// Creates it, readable only by its owner, or removes the SSTables that an interrupted run has left.
     static WorkDirectory open(Path parent, UUID backupId, UUID cluster) throws IOException {
-        UUID name =
-                UUID.nameUUIDFromBytes((backupId + " " + cluster).getBytes(StandardCharsets.UTF_8));
-        WorkDirectory directory =
-                new WorkDirectory(
-                        Files.createDirectories(parent).resolve("helenus-restore-" + name));
+        WorkDirectory directory = of(Files.createDirectories(parent), backupId, cluster);
         Files.createDirectories(
                 directory.path(),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         directory.requireOwned(parent);
         WorkFiles.deleteContents(Files.createDirectories(directory.sstables()));
         return directory;
+    }
+
+    /// Whether an interrupted run has left its journal.
+    static boolean hasJournal(Path parent, UUID backupId, UUID cluster) {
+        return Files.exists(of(parent, backupId, cluster).journal());
+    }
+
+    private static WorkDirectory of(Path parent, UUID backupId, UUID cluster) {
+        UUID name =
+                UUID.nameUUIDFromBytes((backupId + " " + cluster).getBytes(StandardCharsets.UTF_8));
+        return new WorkDirectory(parent.resolve("helenus-restore-" + name));
     }
 
     /// The name is predictable, so in a shared directory another user may have created it to read the rows.

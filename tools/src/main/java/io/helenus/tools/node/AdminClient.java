@@ -59,7 +59,7 @@ public final class AdminClient {
         return ask("GET", path, "");
     }
 
-    Json.Members get(String path, Map<String, String> parameters) throws AdminFailure {
+    public Json.Members get(String path, Map<String, String> parameters) throws AdminFailure {
         return ask("GET", path + query(parameters), "");
     }
 

@@ -2,6 +2,7 @@ package io.helenus.tools.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.json.Json;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.testing.Reserved;
@@ -36,12 +37,17 @@ final class BackupClusterTest {
     }
 
     private BackupNode start(int number) throws IOException {
+        return start(number, "0s");
+    }
+
+    private BackupNode start(int number, String archiveRetention) throws IOException {
         return BackupNode.start(
                 directory.resolve("node" + number),
                 NETWORK + number,
                 "storage_port=" + port,
                 "seeds=" + NETWORK + 0,
                 "num_tokens=4",
+                "archive_retention=" + archiveRetention,
                 "backup_location=" + location());
     }
 
@@ -135,6 +141,33 @@ final class BackupClusterTest {
                 .isEqualTo(2);
         assertThat(owned).isBetween(1, ROWS - 1);
         assertThat(restored("stale").rows("SELECT * FROM ks.t")).hasSize(owned);
+    }
+
+    @Test
+    void rowsThatWerePurgedWhileAnotherNodeOwnedThemAreNotRestored() throws Exception {
+        nodes.add(start(0, "1d"));
+        BackupNode first = nodes.getFirst();
+        fill("ks", 1);
+        first.execute("ALTER TABLE ks.t WITH gc_grace_seconds = 0");
+        nodes.add(start(1, "1d"));
+        awaitUp(2);
+        BackupNode second = nodes.getLast();
+        for (int k = 0; k < ROWS; k += 2) {
+            first.execute("DELETE FROM ks.t WHERE k = " + k);
+        }
+        long deleted = System.currentTimeMillis() / 1_000;
+        BackupNode.await(
+                "the tombstones may be purged",
+                () -> System.currentTimeMillis() / 1_000 > deleted + 1);
+        var _ = second.admin().post("/v1/flush", Json.object());
+        var _ = second.admin().post("/v1/compact", Json.object().put("keyspace", "ks"));
+        var _ = second.admin().post("/v1/decommission", Json.object());
+        List<String> rows = first.rows("SELECT * FROM ks.t");
+        assertThat(rows).hasSize(ROWS / 2);
+
+        first.execute("DROP TABLE ks.t");
+        var _ = first.run(0, "restore --at latest");
+        assertThat(first.rows("SELECT * FROM ks.t")).isEqualTo(rows);
     }
 
     /// Gives a node the SSTable of another, as it has before a cleanup.

@@ -85,6 +85,16 @@ record BackupNode(Helenus node, Path directory) implements AutoCloseable {
         return tool(code, line + options);
     }
 
+    /// Runs a restore that cannot reach the admin port, so that the SSTables pass through the tool.
+    String runWithoutAdminPort(int code, String line) throws IOException {
+        InetSocketAddress cql = node.nativeAddress().orElseThrow();
+        return tool(
+                code,
+                "%s --host %s --port %d --native-port %d --work %s"
+                        .formatted(
+                                line, cql.getHostString(), Reserved.port(), cql.getPort(), work()));
+    }
+
     Path work() {
         return directory.resolve("work");
     }

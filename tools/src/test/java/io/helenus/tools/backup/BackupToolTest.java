@@ -112,7 +112,22 @@ final class BackupToolTest {
         assertEverything(target);
         assertThat(target.rows("DESCRIBE KEYSPACE shop"))
                 .isEqualTo(source.rows("DESCRIBE KEYSPACE shop"));
+        assertThat(target.work()).doesNotExist();
+    }
+
+    @Test
+    @Tag("ci")
+    void withoutTheAdminPortTheToolLoadsTheSSTablesAndCountsNoIncrementTwice() throws IOException {
+        var _ = source(EVERYTHING).run(0, "create --name first");
+        BackupNode target = start();
+        String restore = "restore --name first" + from();
+        assertThat(target.runWithoutAdminPort(0, restore)).contains("pass through this machine");
+        assertEverything(target);
         assertThat(target.work()).isEmptyDirectory();
+        assertThat(target.runWithoutAdminPort(1, restore + " --merge"))
+                .contains("Cannot merge into counter table shop.hits");
+        assertThat(target.runWithoutAdminPort(1, "restore --at latest" + from()))
+                .contains("The admin port");
     }
 
     @Test
@@ -184,7 +199,6 @@ final class BackupToolTest {
         Path away = Files.move(sstable, directory.resolve("away"));
         assertThat(node.run(1, restore)).contains(sstable + " does not exist", "with --resume");
         Files.move(away, sstable);
-        assertThat(node.run(1, restore)).contains("--resume continues");
         var _ = node.run(0, restore + " --resume");
         assertThat(node.rows("SELECT * FROM shop.items"))
                 .singleElement()
@@ -203,7 +217,7 @@ final class BackupToolTest {
         node.execute("DROP TABLE shop.items");
         Path sstable = BackupNode.sstables(location(), "first").getFirst();
         Path away = Files.move(sstable, directory.resolve("away"));
-        var _ = node.run(1, "restore --name first"); // leaves its journal
+        var _ = node.runWithoutAdminPort(1, "restore --name first" + from()); // leaves its journal
         Files.move(away, sstable);
         String suspend = "ALTER TABLE shop.items WITH gc_grace_seconds = 630720000";
         node.execute(suspend); // as a restore that is killed during the load leaves it
@@ -212,7 +226,8 @@ final class BackupToolTest {
         assertThat(node.rows("DESCRIBE shop.items").toString()).contains("gc_grace_seconds = 777");
 
         node.execute(suspend);
-        assertThat(node.run(0, "restore --name first --merge")).contains("alter it to 777");
+        assertThat(node.runWithoutAdminPort(0, "restore --name first --merge" + from()))
+                .contains("alter it to 777");
         assertThat(node.rows("DESCRIBE shop.items").toString()).contains("630720000");
     }
 

@@ -1,20 +1,28 @@
 package io.helenus.engine.node.backup;
 
+import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.node.NodeThreads;
 import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.recovery.RecoveryRoutes;
+import io.helenus.engine.recovery.SourceProbe;
 import io.helenus.engine.restore.RestoreEnvironment;
 import io.helenus.engine.restore.RestoreRows;
 import io.helenus.engine.restore.RestoreService;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.schemaservice.SchemaService;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.gossip.Endpoint;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Wires restores into a node. It has no thread until a restore runs.
@@ -26,6 +34,7 @@ public final class NodeRestore implements AutoCloseable {
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(NodeThreads.factory("helenus-restore"));
     private volatile @Nullable RestoreService service;
+    private volatile @Nullable RecoveryRoutes recovery;
 
     public NodeRestore(StorageFiles files, Path dataDirectory) {
         this.files = files;
@@ -61,12 +70,37 @@ public final class NodeRestore implements AutoCloseable {
                                 threads),
                         locations.storage());
         service = opened;
+        recovery =
+                new RecoveryRoutes(
+                        opened,
+                        metadata,
+                        new SourceProbe(opened, metadata, threads),
+                        () ->
+                                archive == null
+                                        ? CompletableFuture.completedStage(List.of())
+                                        : archive.clusterSync()
+                                                .archiveNow(
+                                                        Instant.ofEpochMilli(
+                                                                locations.storage().wallMicros()
+                                                                        / 1_000)),
+                        threads);
         return opened;
     }
 
     /// After [#open].
     public RestoreService service() {
         return Objects.requireNonNull(service);
+    }
+
+    /// Registers the verbs; after [#open].
+    public void connect(Messenger messenger, Predicate<Endpoint> isUp) {
+        service().connect(messenger);
+        Objects.requireNonNull(recovery).probe().connect(messenger, isUp);
+    }
+
+    /// After [#open].
+    public List<AdminRoute> routes() {
+        return Objects.requireNonNull(recovery).routes();
     }
 
     /// Resumes the restores that a restart has interrupted.
