@@ -125,7 +125,7 @@ public final class ChangeOrder {
                                     level,
                                     0,
                                     bound.replicas().required(level),
-                                    failure.getMessage())
+                                    Objects.requireNonNull(failure.getMessage()))
                     : calls.failures().ofWrite(failure, level, type);
         }
     }

@@ -60,6 +60,7 @@ abstract class ModuleDirections {
                         configurationPackages(),
                         monitoringPackages(),
                         archivePackages(),
+                        restorePackages(),
                         backupPackages())
                 .flatMap(s -> s);
     }
@@ -203,6 +204,7 @@ abstract class ModuleDirections {
                         "engine.types"),
                 Layer.of(
                         "engine.query",
+                        "engine.horizon",
                         "engine.auth",
                         "engine.fairness",
                         "engine.guardrails",
@@ -404,6 +406,43 @@ abstract class ModuleDirections {
                         "engine.schema",
                         "engine.storage"),
                 Layer.of(
+                        "engine.location",
+                        "engine.backup.objects",
+                        "gossip",
+                        "sstable",
+                        "engine.archive",
+                        "engine.backup",
+                        "engine.cluster",
+                        "engine.encryption",
+                        "engine.json",
+                        "engine.messaging",
+                        "engine.objectstore",
+                        "engine.storage.files"),
+                Layer.of(
+                        "engine.backup",
+                        "gossip",
+                        "sstable",
+                        "engine.paxos",
+                        "engine.archive",
+                        "engine.admin",
+                        "engine.backup.objects",
+                        "engine.cluster",
+                        "engine.encryption",
+                        "engine.error",
+                        "engine.json",
+                        "engine.messaging",
+                        "engine.metrics",
+                        "engine.objectstore",
+                        "engine.placement",
+                        "engine.repair",
+                        "engine.schema",
+                        "engine.storage",
+                        "engine.transfer"));
+    }
+
+    private static Stream<Layer> restorePackages() {
+        return Stream.of(
+                Layer.of(
                         "engine.recovery",
                         "gossip",
                         "engine.admin",
@@ -452,39 +491,7 @@ abstract class ModuleDirections {
                         "engine.replica.protocol",
                         "engine.schema",
                         "engine.schemaservice",
-                        "engine.storage"),
-                Layer.of(
-                        "engine.location",
-                        "gossip",
-                        "sstable",
-                        "engine.archive",
-                        "engine.backup",
-                        "engine.cluster",
-                        "engine.encryption",
-                        "engine.json",
-                        "engine.messaging",
-                        "engine.objectstore",
-                        "engine.storage.files"),
-                Layer.of(
-                        "engine.backup",
-                        "gossip",
-                        "sstable",
-                        "engine.paxos",
-                        "engine.archive",
-                        "engine.admin",
-                        "engine.backup.objects",
-                        "engine.cluster",
-                        "engine.encryption",
-                        "engine.error",
-                        "engine.json",
-                        "engine.messaging",
-                        "engine.metrics",
-                        "engine.objectstore",
-                        "engine.placement",
-                        "engine.repair",
-                        "engine.schema",
-                        "engine.storage",
-                        "engine.transfer"));
+                        "engine.storage"));
     }
 
     /// The continuous archive for point-in-time restore.
@@ -492,6 +499,7 @@ abstract class ModuleDirections {
         return Stream.of(
                 Layer.of(
                         "engine.archive",
+                        "engine.auth",
                         "commitlog",
                         "gossip",
                         "sstable",
