@@ -179,7 +179,7 @@ final class StoredKeysTest {
 
                 assertThat(restored(first, "copy")).hasSize(40);
                 first.execute("DROP TABLE k.copy; TRUNCATE k.t");
-                var _ = first.run(0, "restore --name b --table k.t");
+                var _ = first.run(0, "restore --name b --table k.t --merge");
                 assertThat(first.rows("SELECT id FROM k.t")).hasSize(20);
             }
             try (Stream<Path> files = Files.walk(directory.resolve("store"))) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.helenus.test.simulation.data.InjectedBug.SeededBug;
+import io.helenus.test.simulation.data.harness.RotatingShare;
 import io.helenus.testing.Effort;
 import java.io.IOException;
 import java.util.List;
@@ -68,6 +69,7 @@ final class DataSimulationTest {
     }
 
     @Tag("ci")
+    @RotatingShare
     @ParameterizedTest
     @MethodSource("seededBugs")
     void anInjectedBugIsFound(SeededBug bug) throws IOException {

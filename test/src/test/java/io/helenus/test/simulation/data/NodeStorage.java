@@ -133,9 +133,8 @@ public final class NodeStorage implements StorageListener {
             if (store != null && !views.isEmpty()) {
                 store.followedBy(new TableViews(table, views));
             }
-            TableSchema log = table.changeLog();
-            if (store != null && log != null) {
-                store.logChangesTo(new ChangeLogWriter(table, engine.table(log.id())));
+            if (store != null) {
+                attachLog(store, table);
             }
         }
     }
@@ -177,20 +176,16 @@ public final class NodeStorage implements StorageListener {
             if (store != null) {
                 store.alter(settings(table));
                 compactions.opened(store, table);
-                openNewLog(store, table);
+                attachLog(store, table);
             }
         }
     }
 
-    private void openNewLog(TableStore store, TableSchema table) {
+    private void attachLog(TableStore store, TableSchema table) {
         TableSchema log = table.changeLog();
-        if (log != null && engine.table(log.id()) == null) {
-            try {
-                openTable(log);
-                store.logChangesTo(new ChangeLogWriter(table, engine.table(log.id())));
-            } catch (IOException e) {
-                process.fail("a change log cannot be opened", e);
-            }
+        TableStore logStore = log == null ? null : engine.table(log.id());
+        if (logStore != null && store.changeLog() == null) {
+            store.logChangesTo(new ChangeLogWriter(table, logStore));
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.helenus.test.simulation.Simulation;
+import io.helenus.test.simulation.data.harness.RotatingShare;
 import io.helenus.testing.Effort;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -78,6 +79,7 @@ public final class TopologySimulationTest {
     }
 
     @Tag("ci")
+    @RotatingShare
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugIsFound(InjectedBug bug) {

@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.data.feed;
 
+import io.helenus.test.simulation.data.harness.RotatingShare;
 import io.helenus.test.simulation.data.harness.ScenarioBug;
 import io.helenus.test.simulation.data.harness.SilentNodes;
 import io.helenus.testing.Effort;
@@ -75,6 +76,7 @@ final class FeedSimulationTest {
     }
 
     @Tag("ci")
+    @RotatingShare
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {

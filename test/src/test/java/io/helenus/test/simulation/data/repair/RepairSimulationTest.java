@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.data.repair;
 
+import io.helenus.test.simulation.data.harness.RotatingShare;
 import io.helenus.test.simulation.data.harness.ScenarioBug;
 import io.helenus.test.simulation.data.harness.SilentNodes;
 import io.helenus.testing.Effort;
@@ -99,6 +100,7 @@ final class RepairSimulationTest {
     }
 
     @Tag("ci")
+    @RotatingShare
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {

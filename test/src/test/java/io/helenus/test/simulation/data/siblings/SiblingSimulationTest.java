@@ -1,5 +1,6 @@
 package io.helenus.test.simulation.data.siblings;
 
+import io.helenus.test.simulation.data.harness.RotatingShare;
 import io.helenus.test.simulation.data.harness.ScenarioBug;
 import io.helenus.test.simulation.data.harness.SilentNodes;
 import io.helenus.testing.Effort;
@@ -76,6 +77,7 @@ final class SiblingSimulationTest {
     }
 
     @Tag("ci")
+    @RotatingShare
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {

@@ -2,6 +2,7 @@ package io.helenus.test.simulation.data.transaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.test.simulation.data.harness.RotatingShare;
 import io.helenus.test.simulation.data.harness.ScenarioBug;
 import io.helenus.test.simulation.data.harness.SilentNodes;
 import io.helenus.testing.Effort;
@@ -97,6 +98,7 @@ final class TransactionSimulationTest {
     }
 
     @Tag("ci")
+    @RotatingShare
     @ParameterizedTest
     @MethodSource("bugs")
     void anInjectedBugIsFound(ScenarioBug seeded) throws IOException, ReflectiveOperationException {
