@@ -68,7 +68,8 @@ class SecureCluster:
                  checkout: Path = ROOT) -> None:
         self.cleanup, self.directory, self.nodes, self.checkout = cleanup, directory, nodes, checkout
         self.authority = directory / "security/ca.pem"
-        cleanup.callback(self.command, "stop")
+        self.running = cleanup.enter_context(ExitStack())
+        self.running.callback(self.command, "stop")
         self.command("start", "--secure", "--nodes", f"dc1:{len(nodes)}", "--first-address", nodes[0],
                      *(f"--set={each}" for each in settings))
         credentials = configparser.ConfigParser(interpolation=None)
@@ -83,6 +84,9 @@ class SecureCluster:
 
     def command(self, action: str, *arguments: str) -> None:
         self.helenus("cluster", action, *arguments, "--data", self.directory)
+
+    def stop(self) -> None:
+        self.running.close()
 
     def connect(self, login: tuple[str, str] | None = None, **options: object) -> Any:
         """A session of the superuser by default. The options are those of the driver's Cluster."""

@@ -91,7 +91,7 @@ def main() -> None:
         at_end = contents(session)
         session.execute("SELECT * FROM system_views.restorable_windows")  # makes the nodes upload their logs
         session.cluster.shutdown()
-        old.command("stop")
+        old.stop()
         say("release 780edd56 has written a backup and an archive")
 
         # The archive first, while the location has no other cluster's.

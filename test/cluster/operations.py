@@ -294,19 +294,21 @@ class Run:
 
     def rebuild(self) -> None:
         node = self.victim()
+        # Not the mover: with its single token it may share no range with the node.
+        source = next(each for each in self.running() if each not in (self.first, self.mover, node))
         node.tool("rebuild", "nowhere", code=1, prints="not a valid datacenter")
-        self.mover.signal(signal.SIGSTOP)  # a source that hangs keeps the rebuild running
+        source.signal(signal.SIGSTOP)  # a source that hangs keeps the rebuild running
         command = node.begin("rebuild", "-ks", "ks")
         until("the rebuild has begun", (node.data / "metadata/rebuild").exists)
         node.tool("netstats", prints="Rebuild")
         node.tool("abortrebuild")
-        self.mover.signal(signal.SIGCONT)
+        source.signal(signal.SIGCONT)
         finish(command, 1, "aborted")
-        self.mover.signal(signal.SIGSTOP)
+        source.signal(signal.SIGSTOP)
         command = node.begin("rebuild", "datacenter1")
         until("the rebuild has begun", (node.data / "metadata/rebuild").exists)
         node.kill()
-        self.mover.signal(signal.SIGCONT)
+        source.signal(signal.SIGCONT)
         node.launch().ready()
         finish(command, 1)
         until("the resumed rebuild has ended", lambda: not (node.data / "metadata/rebuild").exists())
