@@ -135,6 +135,7 @@ final class RestoreJob {
                     table,
                     restore.source().name(),
                     restore.source().moment());
+            awaitKeys();
             String failure = copyWithRetries();
             if (failure != null) {
                 commitFailure(failure);
@@ -145,6 +146,18 @@ final class RestoreJob {
         } catch (CancellationException _) {
             LOG.info("The restore of table {} has stopped on this node", table);
             return false;
+        }
+    }
+
+    /// The keys follow the schema change that starts the job, so their absence is worth a warning only after a while.
+    private void awaitKeys() {
+        Parallel parallel = restore.parallel();
+        long deadline = environment.nanoTime() + RETRY_PAUSE_MAX.toNanos();
+        while (parallel != null
+                && parallel.plan().origin().needsKeys()
+                && keys.of(table.id()).isEmpty()
+                && environment.nanoTime() - deadline < 0) {
+            waiter.pause(RETRY_PAUSE_MIN);
         }
     }
 
