@@ -212,6 +212,8 @@ final class ColdRepairTest {
         startCluster(3);
         writeWindow(0, 41);
         moveCold(2);
+        Path references = directory.resolve("store/references/cold");
+        assertThat(references).isNotEmptyDirectory();
         stopLast();
         cql(0, "TRUNCATE ks.t");
         startLast();
@@ -222,7 +224,7 @@ final class ColdRepairTest {
             nodetool(node, "clearsnapshot", "--all");
             assertThat(nodetool(node, "movecold")).contains(" 0 cold");
         }
-        assertThat(files(directory.resolve("store/references/cold"), ".*")).isEmpty();
+        assertThat(references).doesNotExist();
     }
 
     private void stopLast() throws IOException {

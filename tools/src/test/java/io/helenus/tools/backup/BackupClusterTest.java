@@ -5,10 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.testing.Reserved;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,51 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 final class BackupClusterTest {
-    private static final String NETWORK = "127.0.45.10";
     private static final int ROWS = 100;
 
     @TempDir private Path directory;
 
-    private int port;
-    private final List<BackupNode> nodes = new ArrayList<>();
-
-    private String location() {
-        return "file://" + directory.resolve("location");
-    }
-
-    private BackupNode start(int number) throws IOException {
-        return start(number, "0s");
-    }
-
-    private BackupNode start(int number, String archiveRetention) throws IOException {
-        return BackupNode.start(
-                directory.resolve("node" + number),
-                NETWORK + number,
-                "storage_port=" + port,
-                "seeds=" + NETWORK + 0,
-                "num_tokens=4",
-                "archive_retention=" + archiveRetention,
-                "backup_location=" + location());
-    }
-
-    private void awaitUp(int count) throws Exception {
-        for (BackupNode node : nodes.subList(0, count)) {
-            BackupNode.await(
-                    count + " nodes are up",
-                    () ->
-                            node.admin().get("/v1/status").objects("datacenters").stream()
-                                            .flatMap(dataCenter ->
-                                                    dataCenter.objects("nodes").stream())
-                                            .filter(it ->
-                                                    it.text("status").equals("UP")
-                                                            && it.text("state").equals("NORMAL"))
-                                            .count()
-                                    == count);
-        }
-    }
+    private BackupCluster cluster;
 
     private void fill(String keyspace, int factor) {
-        BackupNode node = nodes.getFirst();
+        BackupNode node = cluster.node(0);
         node.execute(
                 ("CREATE KEYSPACE %s WITH replication = {'class': 'SimpleStrategy', 'replication_factor': %d};"
                                 + "CREATE TABLE %s.t (k int PRIMARY KEY)")
@@ -78,80 +39,75 @@ final class BackupClusterTest {
         }
     }
 
-    private BackupNode restored(String name) throws IOException {
-        nodes.add(BackupNode.start(directory.resolve(name), "127.0.0.1"));
-        var _ = nodes.getLast().run(0, "restore --name %s --from %s".formatted(name, location()));
-        return nodes.getLast();
+    /// The rows of a table after a backup is restored into a new node.
+    private List<String> restored(String name, String table) throws IOException {
+        try (BackupNode node = BackupNode.start(directory.resolve(name), "127.0.0.1")) {
+            var _ = node.run(0, "restore --name %s --from %s".formatted(name, cluster.location()));
+            return node.rows("SELECT * FROM " + table);
+        }
     }
 
     @BeforeEach
-    void reservePort() throws IOException {
-        port = Reserved.port();
+    void configure() throws IOException {
+        cluster = new BackupCluster(directory, "127.0.45.10");
     }
 
     @AfterEach
     void stopNodes() {
-        nodes.reversed().forEach(BackupNode::close);
+        cluster.close();
     }
 
     @Test
     void aBackupWithoutANodeIsCompleteOnlyIfOthersHaveItsRanges() throws Exception {
-        for (int i = 0; i < 3; i++) {
-            nodes.add(start(i));
-        }
-        awaitUp(3);
-        BackupNode first = nodes.getFirst();
+        cluster.start(0, 1, 2);
+        BackupNode first = cluster.node(0);
         fill("single", 1);
-        nodes.get(2).close();
-        awaitUp(2);
-        String down = "Node %s2:%d".formatted(NETWORK, port);
+        cluster.stop(2);
+        String down = "Node " + cluster.endpoint(2);
         assertThat(first.run(1, "create --name resumed"))
                 .contains("some token ranges of keyspace single", down + ": it is down");
         assertThat(first.summary("resumed").text("state")).isEqualTo("incomplete");
 
-        nodes.set(2, start(2));
-        awaitUp(3);
-        assertThat(nodes.get(1).run(0, "create --name resumed")).contains("complete: 3 nodes");
+        cluster.start(2);
+        assertThat(cluster.node(1).run(0, "create --name resumed")).contains("complete: 3 nodes");
         assertThat(first.summary("resumed").objects("nodes"))
                 .extracting(node -> node.whole("uploaded_bytes") > 0)
                 .containsExactly(false, false, true);
 
         first.execute("DROP KEYSPACE single");
-        nodes.get(2).close();
-        awaitUp(2);
+        cluster.stop(2);
         fill("double_", 2);
         assertThat(first.run(0, "create --name degraded"))
                 .contains(
                         "complete: 2 nodes", down + " was left out", "at least 1 replica of every");
-        assertThat(restored("degraded").rows("SELECT * FROM double_.t")).hasSize(ROWS);
-        assertThat(restored("resumed").rows("SELECT * FROM single.t")).hasSize(ROWS);
+        assertThat(restored("degraded", "double_.t")).hasSize(ROWS);
+        assertThat(restored("resumed", "single.t")).hasSize(ROWS);
     }
 
     @Test
     void rowsThatANodeHasHandedOverAreNotRestored() throws Exception {
-        nodes.add(start(0));
-        nodes.add(start(1));
-        awaitUp(2);
+        cluster.start(0, 1);
         fill("ks", 1);
-        BackupNode first = nodes.getFirst();
-        int owned = ROWS - foreignRows(first, nodes.get(1));
-        table(nodes.get(1)).truncate().get();
+        BackupNode first = cluster.node(0);
+        int owned = ROWS - foreignRows(first, cluster.node(1));
+        table(cluster.node(1)).truncate().get();
         var _ = first.run(0, "create --name stale");
         assertThat(first.summary("stale").objects("nodes").getFirst().whole("sstables"))
                 .isEqualTo(2);
         assertThat(owned).isBetween(1, ROWS - 1);
-        assertThat(restored("stale").rows("SELECT * FROM ks.t")).hasSize(owned);
+        assertThat(restored("stale", "ks.t")).hasSize(owned);
     }
 
     @Test
     void rowsThatWerePurgedWhileAnotherNodeOwnedThemAreNotRestored() throws Exception {
-        nodes.add(start(0, "1d"));
-        BackupNode first = nodes.getFirst();
+        cluster.set("archive_retention=1d");
+        cluster.shortenWriteTimeouts();
+        cluster.start(0);
+        BackupNode first = cluster.node(0);
         fill("ks", 1);
         first.execute("ALTER TABLE ks.t WITH gc_grace_seconds = 0");
-        nodes.add(start(1, "1d"));
-        awaitUp(2);
-        BackupNode second = nodes.getLast();
+        cluster.start(1);
+        BackupNode second = cluster.node(1);
         for (int k = 0; k < ROWS; k += 2) {
             first.execute("DELETE FROM ks.t WHERE k = " + k);
         }

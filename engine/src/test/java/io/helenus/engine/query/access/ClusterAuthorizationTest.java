@@ -36,6 +36,7 @@ class ClusterAuthorizationTest {
                         .set("seeds", network + 1)
                         .set("endpoint_snitch", "GossipingPropertyFileSnitch")
                         .set("data_center", number == 3 ? "remote" : "main")
+                        .set("cas_contention_timeout", "2s") // a bootstrap waits for it
                         .set("num_tokens", "4")
                         .set("memory_total", "256MiB")
                         .start();
