@@ -3,6 +3,8 @@ package io.helenus.cql;
 import io.helenus.cql.CqlHighlighter.Kind;
 import io.helenus.cql.CqlHighlighter.Span;
 import io.helenus.cql.ast.AuthStatement;
+import io.helenus.cql.ast.CqlStatement;
+import io.helenus.cql.ast.Select;
 import java.util.regex.Pattern;
 
 /// Removes passwords and password hashes from CQL text before it is logged, traced or stored. Thread-safe.
@@ -10,6 +12,7 @@ import java.util.regex.Pattern;
 /// | text | what is replaced |
 /// |---|---|
 /// | a valid role statement | the password, the strings of `OPTIONS`, and comments |
+/// | a valid write to `salted_hash` of `roles` | the strings from that name on |
 /// | any other valid statement | comments that seem to hold a password; its own values are data and stay |
 /// | anything else: a misspelt statement, several statements, the shell's `LOGIN` | everything from the first position where a password may begin |
 ///
@@ -33,7 +36,7 @@ public final class PasswordRedaction {
             return text;
         }
         try {
-            return redactValid(text, CqlParser.parse(text) instanceof AuthStatement);
+            return redactValid(text, CqlParser.parse(text));
         } catch (CqlSyntaxException e) {
             // Quotes may be unbalanced, so the end of the password is unknown.
             return start == PasswordScanner.NONE
@@ -47,7 +50,12 @@ public final class PasswordRedaction {
         return text.contains("$2") ? BCRYPT_HASH.matcher(text).replaceAll(STARS) : text;
     }
 
-    private static String redactValid(String text, boolean isRoleStatement) {
+    private static String redactValid(String text, CqlStatement statement) {
+        boolean isRoleStatement = statement instanceof AuthStatement;
+        int hashStart =
+                statement instanceof Select
+                        ? PasswordScanner.NONE
+                        : PasswordScanner.saltedHashEnd(text);
         StringBuilder out = new StringBuilder();
         int copied = 0;
         boolean inSecret = false;
@@ -64,7 +72,7 @@ public final class PasswordRedaction {
                         isRoleStatement
                                 && (token.equalsIgnoreCase("PASSWORD")
                                         || token.equalsIgnoreCase("OPTIONS"));
-            } else if (span.kind() == Kind.STRING && inSecret) {
+            } else if (span.kind() == Kind.STRING && (inSecret || span.end() > hashStart)) {
                 replacement = MASK;
             }
             if (replacement != null) {

@@ -1,6 +1,8 @@
 package io.helenus.cql;
 
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Finds where a password may begin in text that need not be valid CQL.
 ///
@@ -12,6 +14,9 @@ final class PasswordScanner {
     private static final String QUOTES = "'\"`$‘’“”";
     private static final List<String> PASSWORD_SYNONYMS =
             List.of("pw", "pwd", "pass", "passwd", "identified");
+
+    private static final Pattern SALTED_HASH = Pattern.compile("(?i)salted_hash");
+    private static final Pattern ROLES = Pattern.compile("(?i)\\broles\\b");
 
     private final String text;
 
@@ -27,7 +32,14 @@ final class PasswordScanner {
 
     /// The first offset at which a password may begin, or [#NONE]. Also finds `password = '...'` in any statement.
     static int anyPasswordStart(String text) {
-        return new PasswordScanner(text).passwordStart(true);
+        return Math.min(new PasswordScanner(text).passwordStart(true), saltedHashEnd(text));
+    }
+
+    /// The offset after the column `salted_hash` of a table `roles`, or [#NONE]. A client that tries to set it may send
+    /// the password instead of a hash.
+    static int saltedHashEnd(String text) {
+        Matcher column = SALTED_HASH.matcher(text);
+        return column.find() && ROLES.matcher(text).find() ? column.end() : NONE;
     }
 
     /// The same, but only in what looks like a role statement or the shell's `LOGIN`.

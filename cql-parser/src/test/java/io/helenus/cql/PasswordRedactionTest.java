@@ -31,6 +31,7 @@ class PasswordRedactionTest {
                         "UPDATE users SET password = 'data' WHERE role = 'user'",
                         "CREATE TABLE user (password text PRIMARY KEY) WITH comment = 'x'",
                         "COPY users (name, password) FROM 'users.csv'",
+                        "SELECT salted_hash FROM system_auth.roles WHERE role = 'r'",
                         "LOGIN bob",
                         "SELEKT 'a'",
                         "")) {
@@ -61,6 +62,10 @@ class PasswordRedactionTest {
                         "BEGIN BATCH ALTER ROLE r WITH PASSWORD = '%s'; APPLY BATCH",
                         "USE ks; CREATE ROLE a WITH PASSWORD = 'x'; CREATE ROLE b WITH PASSWORD = '%s'",
                         "-- ALTER ROLE r WITH PASSWORD = '%s'\nSELECT * FROM t",
+                        "UPDATE system_auth.roles SET salted_hash = '%s' WHERE role = 'r'",
+                        "UPDATE roles SET SALTED_HASH '%s'",
+                        "INSERT INTO system_auth.roles (salted_hash, role) VALUES ($$%s$$, 'r')",
+                        "INSERT INTO roles JSON '{\"role\": \"r\", \"salted_hash\": \"%s\"}'",
                         "LOGIN bob %s",
                         "use ks; login 'bob' '%s';")) {
             assertHidden(text.formatted(SECRET));

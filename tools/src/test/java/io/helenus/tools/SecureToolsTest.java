@@ -214,6 +214,26 @@ class SecureToolsTest {
     }
 
     @Test
+    void aLoadIntoATableWithAViewNeedsWhatAnInsertNeeds() throws IOException {
+        execute(
+                "CREATE TABLE ks.base (k int PRIMARY KEY, v int)",
+                "CREATE MATERIALIZED VIEW ks.by_v AS SELECT * FROM ks.base WHERE v IS NOT NULL AND k IS NOT NULL PRIMARY KEY (v, k)",
+                "GRANT MODIFY ON ks.base TO loader");
+        Path input = Files.writeString(folder.resolve("base.csv"), "k,v\n1,2\n");
+        String load =
+                "import --table ks.base --input %s --host 127.0.0.1:%s --cqlshrc %s -u loader -p -secret:ü";
+
+        bulk(load, input, storagePort, cqlshrc)
+                .failsWith(1, "no SELECT permission on <table ks.base>");
+        execute("GRANT SELECT ON ks.base TO loader");
+        bulk(load, input, storagePort, cqlshrc)
+                .failsWith(1, "no MODIFY permission on <table ks.by_v>");
+        assertThat(node.session().execute("SELECT k FROM ks.by_v").rows()).isEmpty();
+        execute("GRANT MODIFY ON ks.by_v TO loader");
+        bulk(load, input, storagePort, cqlshrc).succeeds();
+    }
+
+    @Test
     void aLoadNeedsTlsALoginAndModifyOnItsTable() throws IOException {
         StringBuilder rows = new StringBuilder("k,hidden_column\n");
         Random random = new Random(1);

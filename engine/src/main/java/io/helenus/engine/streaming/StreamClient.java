@@ -6,20 +6,30 @@ import io.helenus.engine.auth.Resource;
 import io.helenus.engine.authentication.Login;
 import io.helenus.engine.error.CqlException;
 import java.net.InetSocketAddress;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A sender that has logged in. Any thread.
 record StreamClient(StreamSecurity security, Login login, InetSocketAddress address) {
     /// Checks against the current roles, so a revocation also stops a running load.
-    void requireModify(String keyspace, String table) throws StreamException {
+    ///
+    /// @param views the names of the table's views; a load then needs what an `INSERT` needs
+    void requireModify(String keyspace, String table, List<String> views) throws StreamException {
         try {
             login.checkAccess();
-            security.authorizer()
-                    .require(login.role(), Permission.MODIFY, Resource.table(keyspace, table));
+            require(Permission.MODIFY, keyspace, table);
+            for (String view : views) {
+                require(Permission.SELECT, keyspace, table);
+                require(Permission.MODIFY, keyspace, view);
+            }
         } catch (CqlException e) {
             audit(keyspace, table, "bulk load", e.getMessage());
             throw new StreamException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private void require(Permission permission, String keyspace, String table) {
+        security.authorizer().require(login.role(), permission, Resource.table(keyspace, table));
     }
 
     void audit(String keyspace, String table, String operation, @Nullable String error) {

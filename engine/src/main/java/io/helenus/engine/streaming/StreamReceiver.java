@@ -4,12 +4,14 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.engine.storage.IncomingFile;
 import io.helenus.engine.storage.TableImport;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +91,7 @@ final class StreamReceiver implements AutoCloseable {
         if (file != null) {
             throw new StreamException("file %s is not complete".formatted(fileName));
         }
-        sender.requireModify(keyspace, name);
+        requireModify(keyspace, name);
         if (isClusterAware) {
             requireEpoch(in.getLong());
         }
@@ -158,8 +160,16 @@ final class StreamReceiver implements AutoCloseable {
         if (open.store().isClosed()) {
             throw new StreamException("table %s was dropped".formatted(open.schema()));
         }
-        sender.requireModify(open.schema().keyspace(), open.schema().name());
+        requireModify(open.schema().keyspace(), open.schema().name());
         return open;
+    }
+
+    /// By the current schema, because a view may have been created since the table was opened.
+    private void requireModify(String keyspace, String name) throws StreamException {
+        StreamTables.Stored found = tables.find(keyspace, name);
+        List<TableSchema> views =
+                found == null ? List.of() : found.keyspace().viewsOf(found.schema());
+        sender.requireModify(keyspace, name, views.stream().map(TableSchema::name).toList());
     }
 
     private boolean beginFile(ByteBuffer in) throws IOException {

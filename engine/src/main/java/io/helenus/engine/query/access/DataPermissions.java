@@ -20,6 +20,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.ViewSchema;
+import io.helenus.engine.schema.system.SystemSchema;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -43,6 +44,10 @@ public final class DataPermissions {
         List<Requirement> all = new ArrayList<>();
         if (!isPublic(plan)) {
             all.add(Requirement.of(SELECT, resource(baseOf(table, schema))));
+        }
+        if (holdsRowsOfOtherTables(table)) {
+            all.add(Requirement.of(SELECT, Resource.ALL_KEYSPACES));
+            all.add(Requirement.of(UNMASK, Resource.ALL_KEYSPACES));
         }
         functions.forEach(function -> all.add(Requirement.of(EXECUTE, function)));
         if (hasMasks(table)) {
@@ -125,6 +130,12 @@ public final class DataPermissions {
             case SchemaNames.SYSTEM_TRACES -> plan.where().partitions().isKeys();
             default -> false;
         };
+    }
+
+    /// These store mutations and results as blobs, to which no mask applies.
+    private static boolean holdsRowsOfOtherTables(TableSchema table) {
+        return table.id().equals(SystemSchema.paxos().id())
+                || table.id().equals(SystemSchema.batches().id());
     }
 
     /// A client could find out a masked value by comparing it, so comparisons need a permission.

@@ -6,6 +6,7 @@ import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.MutationCollector;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.StoredValueReader;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A plan with the values of one request, as the protocol evaluates it. Its result is the row count and the rows
@@ -139,22 +141,22 @@ final class TransactionEvaluation implements Transaction {
                 evaluation.values(), evaluation.timestampMicros(), evaluation.nowSeconds());
         LetValues values = new LetValues();
         LetValues shown = new LetValues();
+        boolean hasHidden = false;
         for (Let let : plan.lets()) {
             SelectPlan real = let.read().plan();
             byte[] visible = readVisible(let.read(), snapshot);
             int columns = real.selectors().size();
             shown.add(visible, columns);
-            // Real values are computed only with permission, because an error may quote them.
             boolean differs = let.usesMasked() && !mayUnmask.test(real.table());
-            values.add(differs ? read(let.read(), real, snapshot) : visible, columns);
+            hasHidden |= differs;
+            values.add(
+                    differs ? withoutQuoting(() -> read(let.read(), real, snapshot)) : visible,
+                    columns);
         }
         Read returning = plan.select();
         byte[] rows = returning == null ? null : readVisible(returning, snapshot);
         evaluation.references(values);
-        boolean holds = true;
-        for (TransactionCondition condition : plan.conditions()) {
-            holds &= condition.holds(evaluation);
-        }
+        boolean holds = hasHidden ? withoutQuoting(this::conditionsHold) : conditionsHold();
         if (!plan.conditions().isEmpty()) {
             String outcome = holds ? "hold" : "do not hold";
             Trace.tell(() -> "The conditions of the transaction " + outcome);
@@ -162,6 +164,27 @@ final class TransactionEvaluation implements Transaction {
         return new Evaluation(
                 rows == null ? returned(shown, holds) : rows,
                 holds && !steps.isEmpty() ? write(snapshot) : null);
+    }
+
+    private boolean conditionsHold() {
+        boolean holds = true;
+        for (TransactionCondition condition : plan.conditions()) {
+            holds &= condition.holds(workspace.evaluation);
+        }
+        return holds;
+    }
+
+    /// Computes with values that the client may compare but not see. The error of a function quotes its arguments.
+    private static <T> T withoutQuoting(Supplier<T> computation) {
+        try {
+            return computation.get();
+        } catch (CqlException e) {
+            if (e.code() != ErrorCode.INVALID && e.code() != ErrorCode.FUNCTION_FAILURE) {
+                throw e;
+            }
+            throw CqlException.invalid(
+                    "A LET or condition that uses a masked column failed; showing the cause needs the UNMASK permission");
+        }
     }
 
     private byte[] readVisible(Read read, Snapshot snapshot) {

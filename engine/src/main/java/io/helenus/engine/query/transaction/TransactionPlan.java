@@ -6,6 +6,7 @@ import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.term.ValueTerm;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What a transaction reads, checks, writes and returns. Immutable.
@@ -31,6 +32,11 @@ public record TransactionPlan(
         returned = List.copyOf(returned);
         conditions = List.copyOf(conditions);
         writes = List.copyOf(writes);
+    }
+
+    /// Those of the `LET`s, then that of the result.
+    List<Read> reads() {
+        return Stream.concat(lets.stream().map(Let::read), Stream.ofNullable(select)).toList();
     }
 
     /// A `SELECT` of partitions by key.

@@ -18,6 +18,7 @@ import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.SelectExecution;
+import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.ratelimit.PartitionAdmission;
@@ -146,9 +147,9 @@ public final class TransactionRunner {
         }
     }
 
-    /// A retry must have the same text, tables and values, but may have another timeout. It must also have the same role
-    /// and result columns, because it gets the stored rows.
-    private static @Nullable RequestToken requestToken(
+    /// A retry must have the same text, tables and values, but may have another timeout. It must also have the same role,
+    /// result columns and masks, because it gets the stored rows.
+    private @Nullable RequestToken requestToken(
             TransactionPlan plan, String text, ClientState client, Workspace workspace) {
         ValueTerm term = plan.requestToken();
         if (term == null) {
@@ -183,6 +184,13 @@ public final class TransactionRunner {
             }
         }
         identity.writeBytes(text.getBytes(UTF_8));
+        List<TransactionPlan.Read> reads = plan.reads();
+        for (int i = 0; metadata != null && i < reads.size(); i++) {
+            SelectPlan masked = reads.get(i).masked();
+            if (masked != null && !mayUnmask(client, masked.table())) {
+                identity.writeInt(i);
+            }
+        }
         return new RequestToken(Objects.requireNonNull(token.copy()), identity.toArray());
     }
 }
