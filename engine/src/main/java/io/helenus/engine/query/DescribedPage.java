@@ -37,7 +37,7 @@ final class DescribedPage {
                             column.type()));
         }
         int count = answer.rows().size();
-        int from = Math.min(begin(request.pagingState, schema.epoch()), count);
+        int from = Math.clamp(begin(request.pagingState, schema.epoch()), 0, count);
         int to = request.pageSize > 0 ? Math.min(count - from, request.pageSize) + from : count;
         byte[] next = to < count ? state(schema.epoch(), to) : null;
         body.writeInt(ResultKind.ROWS);

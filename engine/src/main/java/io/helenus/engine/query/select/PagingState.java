@@ -64,10 +64,17 @@ final class PagingState {
         if (keyLength != bodyLength - KEY_OFFSET || keyLength < RowKeys.PARTITION_KEY_OFFSET) {
             throw CqlException.protocol("Invalid value for the paging state: wrong key length");
         }
+        int rowsLeft = ByteWriter.getInt(state, at);
+        int leftInPartition = ByteWriter.getInt(state, at + Integer.BYTES);
+        int keyIndex = ByteWriter.getInt(state, at + 2 * Integer.BYTES);
+        if (rowsLeft <= 0 || leftInPartition < 0 || keyIndex < 0) {
+            throw CqlException.protocol(
+                    "Invalid value for the paging state: a count is out of range");
+        }
         return new PagingState(
-                ByteWriter.getInt(state, at),
-                ByteWriter.getInt(state, at + Integer.BYTES),
-                ByteWriter.getInt(state, at + 2 * Integer.BYTES),
+                rowsLeft,
+                leftInPartition,
+                keyIndex,
                 Arrays.copyOfRange(state, KEY_OFFSET, bodyLength));
     }
 
@@ -81,7 +88,12 @@ final class PagingState {
     }
 
     int partitionLength() {
-        return RowKeys.partitionLength(lastKey, 0);
+        int length = RowKeys.partitionLength(lastKey, 0);
+        if (length > lastKey.length) {
+            throw CqlException.protocol(
+                    "Invalid value for the paging state: wrong partition key length");
+        }
+        return length;
     }
 
     /// The position at which the next page begins, or before which it does in reverse.

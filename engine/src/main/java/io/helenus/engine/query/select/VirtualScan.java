@@ -59,8 +59,7 @@ final class VirtualScan {
         int skip = resumed == null ? 0 : resumed.keyIndex;
         if (resumed != null) {
             int start = RowKeys.PARTITION_KEY_OFFSET;
-            int length = RowKeys.partitionKeyLength(resumed.lastKey, 0);
-            partition = Arrays.copyOfRange(resumed.lastKey, start, start + length);
+            partition = Arrays.copyOfRange(resumed.lastKey, start, resumed.partitionLength());
             page.startPartition(resumed.leftInPartition);
         }
         rows.forEach(row -> {
