@@ -162,7 +162,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                                 "case QUORUM, SERIAL -> total / 2 + 1;",
                                 "case QUORUM, SERIAL -> total / 2;")),
                 new SeededBug(
-                        1,
+                        3,
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "an acknowledgement counts twice",
@@ -186,7 +186,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                                 "if (isWhole) {",
                                 "if (isWhole || rows >= rowsMax) {")),
                 new SeededBug(
-                        68,
+                        44,
                         ScenarioKind.DIFFERENCES,
                         new InjectedBug(
                                 "the merge passes the end of a short read",
@@ -194,7 +194,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                                 "return range.reversed ? order >= 0 : order < 0;",
                                 "return range.reversed ? order >= 0 : order <= 0;")),
                 new SeededBug(
-                        1,
+                        4,
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a read repair goes to the wrong replica",
@@ -202,7 +202,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                                 "new Side(result.from().get(i),",
                                 "new Side(result.from().getFirst(),")),
                 new SeededBug(
-                        20,
+                        8,
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a read repair omits range tombstones",
@@ -210,7 +210,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                                 "if (!known.found.contains(deletion)) {",
                                 "if (known.found.size() > all.found.size()) {")),
                 new SeededBug(
-                        44,
+                        108,
                         ScenarioKind.DIFFERENCES,
                         new InjectedBug(
                                 "a read does not wait for its read repair",
@@ -230,7 +230,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
     private static List<SeededBug> ofPaxosAndHints() {
         return List.of(
                 new SeededBug(
-                        7,
+                        5,
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a promise is not stored",
@@ -272,7 +272,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                                 }
                                 """)),
                 new SeededBug(
-                        1,
+                        3,
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a counter lock is released before the write",

@@ -33,7 +33,7 @@ final class FeedSimulationTest {
                         "clock.observe(time);",
                         "clock.observe(0);"),
                 ScenarioBug.of(
-                        1,
+                        3,
                         "the horizon passes a hold",
                         "horizon/Holds.java",
                         "Math.min(allowed, each.entry.floor())",

@@ -33,7 +33,7 @@ final class RepairSimulationTest {
                         "return new Arrivals(kept);",
                         "return new Arrivals(List.of(new Entry(0, 0)));"),
                 ScenarioBug.of(
-                        1,
+                        8,
                         "a read does not ask for old tombstones",
                         "coordinator/read/ReplicaReadMerger.java",
                         "!result.question().grace().isEndless()",
@@ -51,7 +51,7 @@ final class RepairSimulationTest {
                         "hasher.ofValue(hash, value, offset, length)",
                         "hash"),
                 ScenarioBug.of(
-                        5,
+                        2,
                         "the descent skips the last child",
                         "repair/merkle/TreeDescent.java",
                         "for (int i = 0; i < RowTree.FANOUT; i++) {",

@@ -25,13 +25,13 @@ final class TransactionSimulationTest {
     static List<ScenarioBug> bugs() {
         return List.of(
                 ScenarioBug.of(
-                        4,
+                        10,
                         "a read ignores locks",
                         "transaction/OptimisticRead.java",
                         " || state.isLocked()",
                         ""),
                 ScenarioBug.of(
-                        9,
+                        3,
                         "the commit ignores the fence",
                         "transaction/Attempt.java",
                         "state.fence() >= id.number()",
@@ -43,25 +43,25 @@ final class TransactionSimulationTest {
                         "isRepeated(home, state) || state.holder() != null",
                         "isRepeated(home, state)"),
                 ScenarioBug.of(
-                        1,
+                        5,
                         "a commit in doubt is evaluated again",
                         "transaction/Attempt.java",
                         "state.hasCommitted(id)",
                         "false"),
                 ScenarioBug.of(
-                        10,
+                        13,
                         "a request token is not recognised",
                         "transaction/Attempt.java",
                         "receipt == null",
                         "receipt == null || receipt != null"),
                 ScenarioBug.of(
-                        6,
+                        1,
                         "recovery unlocks a committed transaction",
                         "transaction/Completion.java",
                         "finish(home, record);",
                         "record = null;"),
                 ScenarioBug.of(
-                        9,
+                        13,
                         "recovery removes the record without applying it",
                         "transaction/Completion.java",
                         "apply(record, true);",
