@@ -168,6 +168,7 @@ class Store:
 class Nodes:
     def __init__(self, count: int, first: int) -> None:
         self.count = count
+        self.is_destroyed = False
         self.data = work / f"cluster{count}"
         self.address = f"{PREFIX}{first}"
         self.options = ["--host", self.address, "--cqlshrc", self.data / "security/cqlshrc"]
@@ -213,7 +214,8 @@ def cluster(count: int, first: int, *settings: str) -> Iterator[Nodes]:
         nodes.start(*settings)
         yield nodes
     finally:
-        helenus("cluster", "stop", "--data", nodes.data)
+        if not nodes.is_destroyed:
+            helenus("cluster", "stop", "--data", nodes.data)
     shutil.rmtree(nodes.data)
 
 
@@ -436,7 +438,7 @@ def check_secrets(nodes: Nodes, key: Path, restore: list[str]) -> None:
     """The key that the command has sent is in no log, and only a superuser may send one."""
     text = key.read_text().split()[-1]
     sent = base64.b64encode(bytes.fromhex(text)).decode() if len(text) == 64 else text
-    logs = "".join(file.read_text() for file in nodes.data.rglob("*.log"))
+    logs = "".join(file.read_text("latin-1") for file in nodes.data.rglob("*.log"))
     assert '"master_keys":***' in logs.replace(" ", "") and sent not in logs
     with nodes.session() as session:
         session.execute("CREATE ROLE operator WITH LOGIN = true AND PASSWORD = 'secret'")
@@ -477,6 +479,7 @@ def main(kind: str, cleanup: ExitStack) -> None:
         step("a backup with a node down is complete")
         for number in 1, 2:
             helenus("cluster", "kill", f"{PREFIX}{number}", "--data", nodes.data)
+        nodes.is_destroyed = True
     # The two nodes have no location and no key; the five are configured like the lost ones.
     for count, first, name in (2, 11, "degraded"), (5, 21, "loaded"):
         settings = archiving if count == 5 else []
