@@ -158,7 +158,9 @@ public final class BackupRepository {
                 store,
                 folder + NODE_STATE,
                 Json.object().put("cluster_state", Base64.getEncoder().encodeToString(state)));
-        JsonDocuments.write(store, folder + NODE_MANIFEST, manifest.toJson());
+        store.put(
+                folder + NODE_MANIFEST,
+                JsonDocuments.encode(manifest.toJson(), manifest.version()));
     }
 
     /// @param recording encrypted if the node is

@@ -1,5 +1,6 @@
 package io.helenus.engine.backup;
 
+import io.helenus.engine.backup.objects.JsonDocuments;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.transfer.RangeSet;
@@ -74,6 +75,13 @@ public record NodeManifest(
                 ranges,
                 json.objects("tables").stream().map(Table::of).toList(),
                 json.get("commits") == null ? null : StoredObject.of(json.object("commits")));
+    }
+
+    /// An earlier release would restore truncated rows, or parts of transactions.
+    int version() {
+        boolean isFirst =
+                commits == null && tables.stream().allMatch(table -> table.incarnation() == 0);
+        return isFirst ? JsonDocuments.FIRST_VERSION : JsonDocuments.VERSION;
     }
 
     Json.Members toJson() {

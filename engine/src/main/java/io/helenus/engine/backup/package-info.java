@@ -68,7 +68,7 @@
 /// |---|---|
 /// | `backups/NAME` | `id`, `cluster_id`, `cluster_name`, `started_at`, `scheduled` |
 /// | `manifests/ID/backup.json` | `attempt`, `taken_at`, `finished_at`, `replicas_min`, `nodes` (`host_id`, `address`, `epoch`, `sstables`, `bytes`, `uploaded_bytes`), `missing_nodes` (`address`, `reason`) |
-/// | `manifests/ID/ATTEMPT/HOST/node.json` | `epoch`, `ranges` (by keyspace, pairs of tokens: excluded, included), `tables` (`id`, `name`, `incarnation`: 0 if absent, `sstables`: objects, the newest first), `commits`: an object, if there is a recording |
+/// | `manifests/ID/ATTEMPT/HOST/node.json` | `epoch`, `ranges` (by keyspace, pairs of tokens: excluded, included), `tables` (`id`, `name`, `incarnation`: 0 if absent, `sstables`: objects, the newest first), `commits`: an object, if there is a recording. Version 2 with a recording or an incarnation above 0 |
 /// | `manifests/ID/ATTEMPT/HOST/state.json` | `cluster_state`: Base64 of [io.helenus.engine.cluster.ClusterCodec]'s state, encrypted if the node is |
 /// | `manifests/ID/ATTEMPT/HOST/commits` | the recording, encrypted if the node is |
 /// | `references/backups/ID/ATTEMPT/HOST` | the reference to the node's SSTables |

@@ -12,13 +12,20 @@ import java.util.zip.CRC32C;
 
 /// Stores JSON objects with a version and a checksum; the package describes the format.
 public final class JsonDocuments {
-    private static final int VERSION = 1;
+    public static final int FIRST_VERSION = 1;
+
+    /// For a document with members that a reader of the first version would wrongly ignore.
+    public static final int VERSION = 2;
 
     private JsonDocuments() {}
 
     public static byte[] encode(Json.Members content) {
+        return encode(content, FIRST_VERSION);
+    }
+
+    public static byte[] encode(Json.Members content, int version) {
         return Json.object()
-                .put("version", VERSION)
+                .put("version", version)
                 .put("crc32c", checksum(content))
                 .put("content", content)
                 .text()
@@ -41,7 +48,7 @@ public final class JsonDocuments {
                     String.valueOf(new NewerVersionException(name, version, VERSION).getMessage()));
         }
         Json.Members content = document.object("content");
-        if (version < 1 || document.whole("crc32c") != checksum(content)) {
+        if (version < FIRST_VERSION || document.whole("crc32c") != checksum(content)) {
             throw new DamagedObjectException(store, key, "it is not JSON with a valid checksum");
         }
         return content;

@@ -20,7 +20,7 @@
 /// | `damaged/HASH` | empty; a verification found this object damaged, so the next upload replaces it |
 ///
 /// A *document* is the JSON object `{"version": 1, "crc32c": N, "content": {…}}`. The checksum covers the UTF-8 of
-/// `content`, written without blanks.
+/// `content`, written without blanks. Only a backup's `node.json` can have version 2.
 ///
 /// # Garbage collection
 ///

@@ -220,9 +220,9 @@ final class SSTableObjectsTest {
 
     @Test
     void aDocumentOfANewerReleaseIsNotCalledDamaged() throws IOException {
-        store().put("x", "{\"version\":2}".getBytes(StandardCharsets.UTF_8));
+        store().put("x", "{\"version\":3}".getBytes(StandardCharsets.UTF_8));
         assertThatThrownBy(() -> JsonDocuments.read(store(), "x"))
                 .isNotInstanceOf(DamagedObjectException.class)
-                .hasMessageContaining("newer version 2");
+                .hasMessageContaining("newer version 3");
     }
 }
