@@ -99,7 +99,7 @@ BEGIN TRANSACTION USING REQUEST TOKEN ? AND TIMEOUT 1m LET x = (SELECT * FROM a 
 @ x.balance bigint
 @ : 61
 ? 'first', 2
-@ ! 2200 The request token was used in the last 10 minutes for another statement or other values
+@ ! 2200 The request token was used in the last 10 minutes for another statement or other values, or with another UNMASK permission
 ? null, 1
 @ ! 2200 A request token must have 1 to 128 bytes, but is null
 ? '', 1

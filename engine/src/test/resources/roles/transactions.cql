@@ -90,7 +90,7 @@ BEGIN TRANSACTION USING REQUEST TOKEN 't' LET a = (SELECT * FROM x.a WHERE k = 1
 @ : 'of a'
 AS cassandra;
 BEGIN TRANSACTION USING REQUEST TOKEN 't' LET a = (SELECT * FROM x.a WHERE k = 1); LET b = (SELECT * FROM x.b WHERE k = 1); SELECT a.secret; DELETE open FROM x.b WHERE k = 1; COMMIT TRANSACTION;
-@ ! 2200 The request token was used in the last 10 minutes for another statement or other values
+@ ! 2200 The request token was used in the last 10 minutes for another statement or other values, or with another UNMASK permission
 DROP KEYSPACE x;
 @ DROPPED KEYSPACE
 DROP ROLE teller;
