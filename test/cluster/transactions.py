@@ -27,6 +27,7 @@ from cassandra import OperationTimedOut, RequestExecutionException
 from cassandra.cluster import NoHostAvailable
 from cassandra.connection import ConnectionException
 from cassandra.policies import ConstantReconnectionPolicy, FallthroughRetryPolicy
+from cassandra.protocol import IsBootstrappingErrorMessage
 
 PREFIX = sys.argv[1] if len(sys.argv) > 1 else "127.0.46."
 NODES = [f"{PREFIX}{number}" for number in (1, 2, 3)]
@@ -34,7 +35,9 @@ ACCOUNTS = range(5)
 OPENING_BALANCE = 100
 PHASE_SECONDS = 2
 ATTEMPT_SECONDS = 3
-RETRIED = (RequestExecutionException, OperationTimedOut, NoHostAvailable, ConnectionException)
+# A node that was paused sends clients to other nodes until it has caught up with the metadata.
+RETRIED = (RequestExecutionException, OperationTimedOut, NoHostAvailable, ConnectionException,
+           IsBootstrappingErrorMessage)
 
 TRANSFER = """
     BEGIN TRANSACTION USING REQUEST TOKEN :request
