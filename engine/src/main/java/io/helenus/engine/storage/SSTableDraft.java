@@ -64,9 +64,16 @@ public final class SSTableDraft implements AutoCloseable {
     /// given to [TableStore#replace].
     ///
     /// @param level of leveled compaction, else 0
+    /// @throws IllegalStateException if the table is closed
     public SSTable finish(int level) throws IOException {
         SSTableMetadata metadata = writer.finish();
-        files.move(temporary, path);
+        synchronized (table.fileLock()) {
+            // After a DROP no manifest says whose the file is, so a crash would leave it behind.
+            if (table.isClosed()) {
+                throw new IllegalStateException("Table " + table.name() + " is closed");
+            }
+            files.move(temporary, path);
+        }
         finished = true;
         try {
             files.forceDirectory(table.directory());

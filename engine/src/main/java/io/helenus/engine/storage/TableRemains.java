@@ -158,6 +158,16 @@ public final class TableRemains {
                 : Objects.equals(cold, otherCold);
     }
 
+    /// Before a `DROP` deletes the manifest: deletes the SSTables that only the manifest identifies as the
+    /// table's own, which are unfinished outputs and retired inputs of compactions. Their readers have them open.
+    void deleteUnlisted(Manifest manifest) throws IOException {
+        for (List<Long> generations : List.of(manifest.announced(), manifest.removed())) {
+            for (long generation : generations) {
+                files.delete(directory.resolve(generation + ".sst"));
+            }
+        }
+    }
+
     /// Looks after what a process that ended has left of a table whose manifest it had deleted. What was there
     /// when a snapshot was made, and is in that too, is deleted; all else is put aside, as nobody knows any
     /// more whose it is.

@@ -816,9 +816,9 @@ public final class TableStore {
             if (!kept.isEmpty()) {
                 copies.beforeRemoval("dropped", kept);
             }
-            // Before any of its files, some of which are deleted later as they are still read:
-            // without
-            // a manifest nobody opens them, or misses one.
+            remains.deleteUnlisted(manifest);
+            // The manifest goes before the live files, which stay while they are read: without it
+            // nothing opens them, or misses one.
             verification.lapse();
             files.delete(directory.resolve(Manifest.FILE_NAME));
             if (missing != null) {

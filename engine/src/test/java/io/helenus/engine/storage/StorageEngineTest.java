@@ -7,6 +7,7 @@ import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.storage.manifest.ManifestException;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.file.SSTableCursor;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -241,6 +242,31 @@ class StorageEngineTest {
         assertThatThrownBy(() -> node.write(dropped, Cql.insertMutation(1, Cql.row(1), 1, "c")))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("ks.t");
+    }
+
+    @Test
+    void aCrashAfterADropLeavesNoOutputOfARunningCompaction() throws IOException {
+        t.put(1, 1, 1, "a");
+        t.flush();
+        TableStore dropped = t.store();
+        try (SSTableDraft early = copyOfFirstSSTable(dropped);
+                SSTableDraft late = copyOfFirstSSTable(dropped)) {
+            SSTable output = early.finish(0);
+            node.engine().dropTable(dropped);
+            assertThatThrownBy(() -> late.finish(0)).hasMessage("Table ks.t is closed");
+            assertThat(disk.list(dropped.directory()))
+                    .noneMatch(path -> path.toString().endsWith(".sst"));
+            output.reader().close();
+        }
+    }
+
+    private static SSTableDraft copyOfFirstSSTable(TableStore table) throws IOException {
+        SSTableDraft draft = table.newAnnouncedDraft(table.settings().flushed());
+        try (SSTableCursor rows = new SSTableCursor()) {
+            SSTable first = table.sstables().getFirst();
+            draft.writer().appendAll(rows.openAll(first.reader(), false, ReadMode.SCAN));
+        }
+        return draft;
     }
 
     /// As who restores a snapshot makes one. A reader of the old table stays for a while.
