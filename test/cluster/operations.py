@@ -103,9 +103,15 @@ class Node:
         return self
 
     def get(self, path: str) -> Any:
+        return self.call(path, None)
+
+    def post(self, path: str, body: object) -> Any:
+        return self.call(path, json.dumps(body).encode())
+
+    def call(self, path: str, body: bytes | None) -> Any:
         basic = "Basic " + base64.b64encode((USER + ":" + PASSWORD).encode()).decode()
         url = "http://%s:7199/v1/%s" % (self.address, path)
-        request = urllib.request.Request(url, None, {"Authorization": basic})
+        request = urllib.request.Request(url, body, {"Authorization": basic, "Content-Type": "application/json"})
         with urllib.request.urlopen(request, timeout=20) as response:
             return json.load(response)
 
@@ -276,8 +282,14 @@ class Run:
         self.load.check(new)
         new.kill().launch().ready()
 
+    def limit_streaming(self, bytes_per_second: int) -> None:
+        for node in self.running():
+            node.post("streams/throughput", {"bytes_per_second": bytes_per_second})
+
     def move(self) -> None:
         self.first.tool("move", "5", code=1, prints="more than one token")
+        # The move must still be streaming when it is aborted, and when its node is killed.
+        self.limit_streaming(10_000)
         command = self.mover.begin("move", "--", "-4611686018427387904")
         self.await_operation("move")
         self.mover.tool("decommission", code=1, prints="is moving")
@@ -287,6 +299,7 @@ class Run:
         self.await_operation("move")
         self.first.tool("status", prints="UM")
         self.mover.kill().launch().ready()
+        self.limit_streaming(0)
         finish(command, 1)
         self.settle()
         assert self.mover.get("info")["tokens"] == ["-4611686018427387904"]
@@ -351,6 +364,7 @@ class Run:
         self.await_operation("removal")
         self.first.tool("removenode", "status", prints="Removing node " + host_id)
         self.mover.kill().launch().ready()
+        self.limit_streaming(0)
         finish(command, 1)
         self.settle()
         self.first.tool("removenode", "status", prints="No token removals in process")
