@@ -111,7 +111,8 @@ class Node:
     def call(self, path: str, body: bytes | None) -> Any:
         basic = "Basic " + base64.b64encode((USER + ":" + PASSWORD).encode()).decode()
         url = "http://%s:7199/v1/%s" % (self.address, path)
-        request = urllib.request.Request(url, body, {"Authorization": basic, "Content-Type": "application/json"})
+        headers = {"Authorization": basic, "Content-Type": "application/json"}
+        request = urllib.request.Request(url, body, headers)
         with urllib.request.urlopen(request, timeout=20) as response:
             return json.load(response)
 
@@ -364,7 +365,6 @@ class Run:
         self.await_operation("removal")
         self.first.tool("removenode", "status", prints="Removing node " + host_id)
         self.mover.kill().launch().ready()
-        self.limit_streaming(0)
         finish(command, 1)
         self.settle()
         self.first.tool("removenode", "status", prints="No token removals in process")
