@@ -111,6 +111,14 @@
 # result fails if it needs more than half, or if it cannot get its memory within 5 seconds.
 # native_transport_max_result_data_in_flight: 64MiB
 
+# Memory that requests on all ports use while they execute: parsed statements, mutations, function results.
+# Default: a sixth of memory_total, and at least 32MiB. When it is in use, large requests wait up to 10 seconds.
+# request_memory_budget: 128MiB
+
+# The most of it that one request can use. A request that needs more fails with Invalid.
+# Default: three quarters of request_memory_budget.
+# max_request_memory: 96MiB
+
 # Size of the prepared statement cache, which evicts the least recently used statement.
 # prepared_statements_max: 10000
 

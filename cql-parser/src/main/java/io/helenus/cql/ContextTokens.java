@@ -18,6 +18,7 @@ import org.antlr.v4.runtime.WritableToken;
 final class ContextTokens extends QuickTokens {
     private final int tokensMax;
     private final int nestingMax;
+    private final Runnable onToken;
     private final Deque<Token> ahead = new ArrayDeque<>();
     private final Deque<Bracket> brackets = new ArrayDeque<>();
     private boolean closedType; // whether the last parentheses could hold a type
@@ -44,8 +45,9 @@ final class ContextTokens extends QuickTokens {
         }
     }
 
-    ContextTokens(CharStream text, int tokensMax, int nestingMax) {
+    ContextTokens(CharStream text, int tokensMax, int nestingMax, Runnable onToken) {
         super(text);
+        this.onToken = onToken;
         this.tokensMax = tokensMax;
         this.nestingMax = nestingMax;
         removeErrorListeners();
@@ -53,7 +55,7 @@ final class ContextTokens extends QuickTokens {
 
     @Override
     public Token nextToken() {
-        Token token = ahead.isEmpty() ? super.nextToken() : ahead.poll();
+        Token token = ahead.isEmpty() ? lex() : ahead.poll();
         if (++tokens > tokensMax) {
             throw Syntax.error(token, "the text has more than " + tokensMax + " words and symbols");
         }
@@ -165,8 +167,13 @@ final class ContextTokens extends QuickTokens {
         }
     }
 
+    private Token lex() {
+        onToken.run();
+        return super.nextToken();
+    }
+
     private Token lookAhead() {
-        Token token = super.nextToken();
+        Token token = lex();
         ahead.add(token);
         return token;
     }

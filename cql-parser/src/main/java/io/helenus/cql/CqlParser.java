@@ -39,13 +39,20 @@ public final class CqlParser {
 
     /// As [#parse], and collects the bind markers on the way.
     public static Parsed parseWithMarkers(String cql) {
+        return parseWithMarkers(cql, () -> {});
+    }
+
+    /// Lets the caller account for the memory and time of parsing.
+    ///
+    /// @param onToken runs before each word or symbol is read, and may throw to end the parsing
+    public static Parsed parseWithMarkers(String cql, Runnable onToken) {
         if (cql.length() > LENGTH_MAX) {
             throw new CqlSyntaxException(
                     new Position(1, 0, 0),
                     "text of " + cql.length() + " characters, the limit is " + LENGTH_MAX);
         }
         try {
-            CqlGrammar.SingleContext single = parsed(tokens(cql));
+            CqlGrammar.SingleContext single = parsed(tokens(cql, onToken));
             TermBuilder terms = new TermBuilder(NESTING_MAX);
             CqlStatement statement = new StatementBuilder(terms).build(single.statement());
             return new Parsed(statement, terms.bindMarkers());
@@ -65,8 +72,12 @@ public final class CqlParser {
     }
 
     private static CommonTokenStream tokens(String cql) {
+        return tokens(cql, () -> {});
+    }
+
+    private static CommonTokenStream tokens(String cql, Runnable onToken) {
         return new CommonTokenStream(
-                new ContextTokens(new TextCharStream(cql), TOKENS_MAX, NESTING_MAX));
+                new ContextTokens(new TextCharStream(cql), TOKENS_MAX, NESTING_MAX, onToken));
     }
 
     private static CqlGrammar.SingleContext parsed(CommonTokenStream tokens) {

@@ -295,13 +295,12 @@ public final class Helenus implements AutoCloseable {
 
     /// Executes statements in this process. A session has a current keyspace of its own.
     public EmbeddedSession session() {
-        return new EmbeddedSession(
-                node.requests(), ClientState.internal("embedded"), () -> isClosed);
+        return new EmbeddedSession(requests(), ClientState.internal("embedded"), () -> isClosed);
     }
 
     /// The requests of the native protocol without its frames.
     public RequestHandler requests() {
-        return node.requests();
+        return new ChargedRequests(node.requests(), node.requestBudget());
     }
 
     /// The node's compactions, for tools and tests in this process.

@@ -3,6 +3,7 @@ package io.helenus.engine.admin;
 import io.helenus.engine.admin.web.BrowserPolicy;
 import io.helenus.engine.admin.web.WebApplication;
 import io.helenus.engine.authentication.Login;
+import io.helenus.engine.budget.RequestAccount;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
@@ -10,6 +11,7 @@ import io.helenus.engine.json.Json;
 import io.helenus.engine.metrics.LogText;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -25,6 +27,7 @@ import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.netty.handler.timeout.WriteTimeoutHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -46,6 +49,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
     private static final Logger LOG = LoggerFactory.getLogger(AdminConnection.class);
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final long REQUEST_SECONDS_MAX = 30;
+    private static final long RESPONSE_SECONDS_MAX = 120;
     private static final String TIMEOUT = "timeout";
     private static final String FLUSH = "/v1/flush";
     private static final int LOGGED_CHARS_MAX = 300;
@@ -70,7 +74,11 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
             return; // the connection ends after the first answer
         }
         asked = true;
-        context.pipeline().remove(TIMEOUT);
+        context.pipeline()
+                .replace(
+                        TIMEOUT,
+                        TIMEOUT,
+                        new WriteTimeoutHandler(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS));
         try {
             Received received =
                     new Received(
@@ -141,10 +149,21 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
     private void submit(ChannelHandlerContext context, Received received, Login login) {
         try {
             shared.workers()
-                    .execute(
-                            received.isForConsole()
-                                    ? () -> serveConsole(context, received, login)
-                                    : () -> serve(context, received, login));
+                    .execute(() -> {
+                        RequestAccount account = openAccount(context.channel(), login);
+                        try {
+                            if (received.isForConsole()) {
+                                serveConsole(context, received, login, account);
+                            } else {
+                                serve(context, received, login, account);
+                            }
+                        } finally { // the response is in memory until the connection ends
+                            var _ =
+                                    context.channel()
+                                            .closeFuture()
+                                            .addListener(_ -> account.close());
+                        }
+                    });
         } catch (RejectedExecutionException e) {
             LOG.debug("An admin request arrived during shutdown", e);
             answer(context, 503, error("The node is stopping"));
@@ -152,7 +171,21 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
     }
 
     /// By a worker.
-    private void serveConsole(ChannelHandlerContext context, Received received, Login login) {
+
+    private RequestAccount openAccount(Channel channel, Login login) {
+        String role = login.role();
+        return new RequestAccount(
+                shared.console().budget(),
+                role != null ? role : channel,
+                () -> {
+                    if (!channel.isActive()) {
+                        throw new CqlException(ErrorCode.OVERLOADED, "The client has disconnected");
+                    }
+                });
+    }
+
+    private void serveConsole(
+            ChannelHandlerContext context, Received received, Login login, RequestAccount account) {
         WebApplication.Request request =
                 new WebApplication.Request(
                         received.method(),
@@ -162,7 +195,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                         received.client(),
                         () -> !context.channel().isActive());
         String operation = LogText.line(request.method() + " " + request.path(), LOGGED_CHARS_MAX);
-        try {
+        try (RequestAccount.Scope _ = account.enter()) {
             login.checkAccess();
             Callbacks.whenComplete(
                     shared.console().respond(request),
@@ -176,14 +209,15 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                         }
                     });
         } catch (CqlException e) {
-            answer(context, AdminException.Reason.FORBIDDEN.status(), error(e.getMessage()));
+            answer(context, status(e), error(e.getMessage()));
         } catch (IOException | RuntimeException e) {
             fail(context, operation, e);
         }
     }
 
     /// By a worker.
-    private void serve(ChannelHandlerContext context, Received received, Login login) {
+    private void serve(
+            ChannelHandlerContext context, Received received, Login login, RequestAccount account) {
         String operation =
                 LogText.line(
                         AdminRequest.withoutKeys(
@@ -195,12 +229,12 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
         Work work;
         try {
             shared.guard().authorize(login, received.method());
-            work = workOf(received, login);
+            work = account.run(() -> workOf(received, login));
             shared.guard().authorize(login, work.route());
             shared.guard().audit(login, received.client(), operation, null);
         } catch (CqlException e) {
             shared.guard().audit(login, received.client(), operation, e.getMessage());
-            answer(context, AdminException.Reason.FORBIDDEN.status(), error(e.getMessage()));
+            answer(context, status(e), error(e.getMessage()));
             return;
         } catch (AdminException e) {
             shared.guard().audit(login, received.client(), operation, null);
@@ -212,6 +246,14 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
             return;
         }
         run(context, work);
+    }
+
+    private static int status(CqlException refusal) {
+        return switch (refusal.code()) {
+            case INVALID -> HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE.code();
+            case OVERLOADED -> HttpResponseStatus.SERVICE_UNAVAILABLE.code();
+            default -> AdminException.Reason.FORBIDDEN.status();
+        };
     }
 
     private Work workOf(Received received, Login login) {

@@ -139,6 +139,16 @@ record Setting<T>(String name, ValueKind<T> kind, Function<SettingValues, T> byD
                     "native_transport_max_result_data_in_flight",
                     ValueKind.sizes(MIB, 64 * GIB, 1),
                     values -> mebibytes(values.get(MEMORY_TOTAL) / 12));
+    static final Setting<Long> REQUEST_MEMORY_BUDGET =
+            of(
+                    "request_memory_budget",
+                    ValueKind.sizes(MIB, 64 * GIB, 1),
+                    values -> Math.max(32 * MIB, mebibytes(values.get(MEMORY_TOTAL) / 6)));
+    static final Setting<Long> MAX_REQUEST_MEMORY =
+            of(
+                    "max_request_memory",
+                    ValueKind.sizes(MIB / 2, 64 * GIB, 1),
+                    values -> values.get(REQUEST_MEMORY_BUDGET) / 4 * 3);
     static final Setting<Integer> PREPARED_STATEMENTS_MAX =
             of("prepared_statements_max", ValueKind.integers(1, 10_000_000), _ -> 10_000);
 
@@ -424,6 +434,8 @@ record Setting<T>(String name, ValueKind<T> kind, Function<SettingValues, T> byD
                     BLOCK_CACHE_SIZE,
                     NATIVE_TRANSPORT_MAX_REQUEST_DATA_IN_FLIGHT,
                     NATIVE_TRANSPORT_MAX_RESULT_DATA_IN_FLIGHT,
+                    REQUEST_MEMORY_BUDGET,
+                    MAX_REQUEST_MEMORY,
                     PREPARED_STATEMENTS_MAX,
                     LISTEN_ADDRESS,
                     STORAGE_PORT,

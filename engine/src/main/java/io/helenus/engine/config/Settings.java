@@ -206,6 +206,12 @@ public final class Settings {
                             + " native_transport_max_result_data_in_flight are %s together, must be at most memory_total, %s"
                                     .formatted(
                                             ValueKind.sizeText(parts), ValueKind.sizeText(total)));
+            long budget = values.get(Setting.REQUEST_MEMORY_BUDGET);
+            long ofOne = values.get(Setting.MAX_REQUEST_MEMORY);
+            check(
+                    ofOne <= budget,
+                    "max_request_memory is %s, must be at most request_memory_budget, %s"
+                            .formatted(ValueKind.sizeText(ofOne), ValueKind.sizeText(budget)));
             check(
                     total <= values.machine().heapBytesMax(),
                     "memory_total is %s, must be at most the heap of the JVM (-Xmx), %s"
@@ -539,7 +545,9 @@ public final class Settings {
                 values.get(Setting.NATIVE_TRANSPORT_STALLED_TIMEOUT).toMillis(),
                 values.get(Setting.NATIVE_TRANSPORT_IDLE_TIMEOUT).toMillis(),
                 defaults.nodelay(),
-                values.get(Setting.NATIVE_TRANSPORT_MAX_RESULT_DATA_IN_FLIGHT));
+                values.get(Setting.NATIVE_TRANSPORT_MAX_RESULT_DATA_IN_FLIGHT),
+                values.get(Setting.REQUEST_MEMORY_BUDGET),
+                values.get(Setting.MAX_REQUEST_MEMORY));
     }
 
     /// The node's memory, of which memtables, cached blocks and requests in flight are parts.

@@ -4,6 +4,8 @@ import io.helenus.engine.admin.AdminException;
 import io.helenus.engine.admin.AdminRequest;
 import io.helenus.engine.admin.web.WebApplication;
 import io.helenus.engine.admin.web.WebApplication.Response;
+import io.helenus.engine.budget.RequestAccount;
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
@@ -47,7 +49,11 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     private final CompletableFuture<Response> response = new CompletableFuture<>();
 
     /// @throws AdminException if a parameter is invalid
-    CqlExecution(WebApplication.Request http, RequestHandler handler, LongSupplier nanoTime) {
+    CqlExecution(
+            WebApplication.Request http,
+            RequestHandler handler,
+            RequestBudget budget,
+            LongSupplier nanoTime) {
         this.handler = handler;
         this.nanoTime = nanoTime;
         isClosed = http.isClosed();
@@ -73,6 +79,7 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
                 parameters.text("paging_state").map(CqlExecution::pagingState).orElse(null);
         request.pageBytesMax = PAGE_BYTES;
         request.recipient = this;
+        request.budget = budget;
     }
 
     private static ConsistencyLevel consistency(String name) {
@@ -115,7 +122,8 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
     }
 
     private void run() {
-        try {
+        try (RequestAccount account = request.openAccount();
+                RequestAccount.Scope _ = account.enter()) {
             ByteWriter body = new ByteWriter(1024);
             switch (handler.query(statement, request, body, true, this)) {
                 case DONE -> done(body.toArray(), request.warnings());
@@ -137,6 +145,8 @@ final class CqlExecution implements RequestHandler.Completion, Recipient {
         try {
             Json result = ResultJson.of(body).putTexts("warnings", warnings).put("micros", micros);
             boolean _ = response.complete(Response.json(200, result));
+        } catch (CqlException e) {
+            failed(e);
         } catch (RuntimeException e) {
             boolean _ = response.completeExceptionally(e);
         }

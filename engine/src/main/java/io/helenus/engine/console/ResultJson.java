@@ -1,5 +1,6 @@
 package io.helenus.engine.console;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultReader;
@@ -14,6 +15,11 @@ import org.jspecify.annotations.Nullable;
 /// hold a `bigint` or a `decimal`. Stateless.
 final class ResultJson {
     private static final String FROZEN = "frozen<";
+
+    private static final int CELL_BYTES = 96;
+
+    /// Per byte of a value: its literal, and the response as text and as bytes.
+    private static final int TEXT_BYTES = 6;
 
     private ResultJson() {}
 
@@ -58,6 +64,9 @@ final class ResultJson {
 
     /// The CQL literal; as in cqlsh, strings have quotes only inside collections, tuples and user-defined types.
     private static Json cell(CqlType type, byte @Nullable [] value) {
+        Charge.memory(
+                CELL_BYTES + (value == null ? 0L : value.length) * TEXT_BYTES,
+                "the result as JSON");
         if (value == null) {
             return new Json.Nothing();
         }

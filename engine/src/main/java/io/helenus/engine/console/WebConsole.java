@@ -4,6 +4,8 @@ import io.helenus.cql.StatementSplitter;
 import io.helenus.engine.admin.AdminException;
 import io.helenus.engine.admin.AdminRequest;
 import io.helenus.engine.admin.web.WebApplication;
+import io.helenus.engine.budget.Charge;
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.query.RequestHandler;
 import java.io.IOException;
@@ -19,8 +21,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Routes the console's requests; the package lists them. Any thread.
 public final class WebConsole implements WebApplication {
+    /// What one statement of a split text takes, as objects and in the response.
+    private static final long STATEMENT_BYTES = 640;
+
     private final Supplier<@Nullable RequestHandler> handler;
     private final Executor requestThreads;
+    private final RequestBudget budget;
     private final LongSupplier nanoTime;
 
     /// @param handler the one that native connections use; null while the native transport is not running
@@ -28,7 +34,9 @@ public final class WebConsole implements WebApplication {
     public WebConsole(
             Supplier<@Nullable RequestHandler> handler,
             Executor requestThreads,
+            RequestBudget budget,
             LongSupplier nanoTime) {
+        this.budget = budget;
         this.handler = handler;
         this.requestThreads = requestThreads;
         this.nanoTime = nanoTime;
@@ -55,6 +63,11 @@ public final class WebConsole implements WebApplication {
         };
     }
 
+    @Override
+    public RequestBudget budget() {
+        return budget;
+    }
+
     private static CompletionStage<Response> json(Json body) {
         return CompletableFuture.completedStage(Response.json(200, body));
     }
@@ -65,12 +78,15 @@ public final class WebConsole implements WebApplication {
             throw AdminException.conflict(
                     "This node does not serve CQL now: its native transport is not running");
         }
-        return new CqlExecution(request, serving, nanoTime).start(requestThreads);
+        return new CqlExecution(request, serving, budget, nanoTime).start(requestThreads);
     }
 
     /// The statements of the editor's text. The last one needs no semicolon.
     private static Json split(Request request) {
         String text = AdminRequest.ofBody(request.body(), Set.of("text")).text("text").orElse("");
+        Charge.memory(
+                STATEMENT_BYTES * text.chars().filter(c -> c == ';').count(),
+                "the statements of the text");
         StatementSplitter.Split split = StatementSplitter.split(text);
         List<Json> statements = new ArrayList<>();
         for (StatementSplitter.Statement statement : split.statements()) {

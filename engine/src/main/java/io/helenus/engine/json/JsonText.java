@@ -1,5 +1,6 @@
 package io.helenus.engine.json;
 
+import io.helenus.engine.budget.Charge;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -9,6 +10,7 @@ import java.util.Map;
 /// Writes and reads JSON (RFC 8259). One thread per object.
 final class JsonText {
     private static final int DEPTH_MAX = 64;
+    private static final int VALUE_BYTES = 48;
     private static final int FIRST_PRINTABLE = 0x20;
     private static final int HEX = 16;
     private static final int HEX_DIGITS = 4;
@@ -168,6 +170,7 @@ final class JsonText {
     }
 
     private Json value(int depth) {
+        Charge.memory(VALUE_BYTES, "a JSON document");
         if (depth > DEPTH_MAX) {
             throw wrong("at most %d levels".formatted(DEPTH_MAX));
         }
@@ -196,6 +199,7 @@ final class JsonText {
     }
 
     private Json.Members members(int depth) {
+        Charge.memory(2 * VALUE_BYTES, "a JSON document");
         Json.Members members = Json.object();
         if (take('}')) {
             return members;

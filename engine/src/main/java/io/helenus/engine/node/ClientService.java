@@ -10,7 +10,6 @@ import io.helenus.engine.transport.ServerEvent;
 import io.helenus.engine.transport.TransportOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,7 +23,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
     private final TransportOptions transport;
     private final TlsServer tls;
     private final NodeLoops loops;
-    private final Executor readers;
+    private final RequestThreads readers;
     private final RequestHandler requests;
     private final Authenticator authenticator;
     private final ServiceLevelScheduler scheduler;
@@ -36,7 +35,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
             TransportOptions transport,
             TlsServer tls,
             NodeLoops loops,
-            Executor readers,
+            RequestThreads readers,
             RequestHandler requests,
             Authenticator authenticator,
             ServiceLevelScheduler scheduler,
@@ -69,6 +68,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
                         System::nanoTime,
                         authenticator);
         started.secureWith(tls);
+        started.chargeTo(readers.budget());
         started.scheduleWith(scheduler);
         address = started.start(address, loops.get());
         server = started;

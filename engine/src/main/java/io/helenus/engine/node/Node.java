@@ -20,6 +20,7 @@ import io.helenus.engine.admin.service.PeerFacts;
 import io.helenus.engine.admin.service.ViewBuildStatus;
 import io.helenus.engine.admin.service.ViewCheckService;
 import io.helenus.engine.auth.AuthTables;
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.clock.ClockWatch;
 import io.helenus.engine.cluster.ClusterState;
@@ -124,6 +125,7 @@ public final class Node implements AutoCloseable {
     private @Nullable QueryProcessor processor;
     private @Nullable StorageEngine storage;
     private @Nullable Transactions transactions;
+    private @Nullable RequestBudget requestBudget;
     private @Nullable NodeCompaction compaction;
     private volatile @Nullable ClientService clients;
     private @Nullable NodeAccess access;
@@ -194,6 +196,7 @@ public final class Node implements AutoCloseable {
                         wallMicros,
                         this::publish);
         storage = opened.stored().engine();
+        requestBudget = opened.threads().requests().budget();
         compaction = opened.compacting();
         metadata = opened.agreed();
         archive = opened.archive();
@@ -740,6 +743,7 @@ public final class Node implements AutoCloseable {
                     new WebConsole(
                             service == null ? () -> null : service::handler,
                             threads.requests(),
+                            threads.requests().budget(),
                             nanoTime);
             server.listen(
                     address,
@@ -892,7 +896,12 @@ public final class Node implements AutoCloseable {
         if (processor == null) {
             throw new IllegalStateException("The node is not started");
         }
+
         return processor;
+    }
+
+    public RequestBudget requestBudget() {
+        return Objects.requireNonNull(requestBudget);
     }
 
     public Transactions transactions() {

@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -16,6 +17,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +38,7 @@ public final class NodeThreads implements AutoCloseable {
 
     /// @param readerThreads that may wait for disks at the same time
     /// @param readerQueue requests that may wait for one of them
-    NodeThreads(int readerThreads, int readerQueue) {
+    NodeThreads(int readerThreads, int readerQueue, RequestBudget budget) {
         readers =
                 new Pool(
                         readerThreads,
@@ -46,8 +48,15 @@ public final class NodeThreads implements AutoCloseable {
         storage = unbounded(STORAGE_THREADS, "helenus-storage");
         queuedWrites =
                 new Pool(QUEUED_WRITE_THREADS, new LinkedBlockingQueue<>(), "helenus-writer", true);
-        requests = new RequestThreads(readers);
+        requests = new RequestThreads(readers, budget);
         ticks = new ReportingScheduler(factory("helenus-tick"));
+    }
+
+    static NodeThreads of(NodeOptions options, LongSupplier nanoTime) {
+        return new NodeThreads(
+                options.readerThreads(),
+                options.readerQueue(),
+                options.transport().newBudget(nanoTime));
     }
 
     /// A pool for background work, whose threads exist only while it has some.

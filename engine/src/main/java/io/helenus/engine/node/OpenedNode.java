@@ -68,9 +68,7 @@ record OpenedNode(
             EventSink publisher)
             throws IOException {
         takeDirectories(options, files, parts);
-        NodeThreads threads =
-                parts.add(
-                        "threads", new NodeThreads(options.readerThreads(), options.readerQueue()));
+        NodeThreads threads = parts.add("threads", NodeThreads.of(options, nanoTime));
         parts.add("event loops", loops);
         // The first statement costs 100 ms of class loading: spend them beside the start.
         threads.readers().execute(() -> CqlParser.parse(FIRST_STATEMENT));

@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.budget.RequestBudget;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -13,12 +14,19 @@ final class RequestThreads implements Executor {
     private static final int RUNNING_MAX = 8_192;
 
     private final Executor readers;
+    private final RequestBudget budget;
     private final ThreadFactory virtual = NodeThreads.virtualFactory("helenus-request");
     private final AtomicInteger running = new AtomicInteger();
     private volatile boolean isVirtual;
 
-    RequestThreads(Executor readers) {
+    RequestThreads(Executor readers, RequestBudget budget) {
         this.readers = readers;
+        this.budget = budget;
+    }
+
+    /// What the requests on these threads draw on.
+    RequestBudget budget() {
+        return budget;
     }
 
     /// For a node among others, or with service levels, whose requests wait for their turn.
@@ -29,15 +37,33 @@ final class RequestThreads implements Executor {
     /// @throws RejectedExecutionException if there is too much to do
     @Override
     public void execute(Runnable request) {
-        if (!isVirtual) {
-            readers.execute(request);
-            return;
+        if (isVirtual || budget.hasLongRunning()) {
+            startVirtual(request);
+        } else {
+            readers.execute(() -> runPooled(request));
         }
+    }
+
+    /// Requests that compute for long could occupy the whole pool, so its queue moves to virtual threads.
+    private void runPooled(Runnable request) {
+        if (budget.hasLongRunning() && running.get() < RUNNING_MAX) {
+            running.incrementAndGet();
+            start(request);
+        } else {
+            request.run();
+        }
+    }
+
+    private void startVirtual(Runnable request) {
         if (running.incrementAndGet() > RUNNING_MAX) {
             running.decrementAndGet();
             throw new RejectedExecutionException(
                     "%d requests are already running".formatted(RUNNING_MAX));
         }
+        start(request);
+    }
+
+    private void start(Runnable request) {
         virtual.newThread(
                         () -> {
                             try {

@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.MutationTarget;
@@ -22,10 +23,13 @@ import org.jspecify.annotations.Nullable;
 public final class MutationCollector implements MutationTarget, PartitionAdmission.Partitions {
     private static final int PART_BYTES = 256; // its objects, the mutation's bytes apart
 
+    /// A part with its first buffers, and what the coordinator keeps for a mutation until replicas respond.
+    private static final int NEW_PART_BYTES = 1024;
+
     private static final class Part {
-        final ByteWriter bytes = new ByteWriter(512);
+        final ByteWriter bytes = Charge.writer(128, "mutations");
         final MutationWriter writer = new MutationWriter(bytes);
-        final ByteWriter key = new ByteWriter(64);
+        final ByteWriter key = Charge.writer(64, "mutations");
         ReplicatedTable table;
 
         Part(ReplicatedTable table) {
@@ -70,6 +74,7 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
             }
         }
         if (count == parts.size()) {
+            Charge.memory(NEW_PART_BYTES, "mutations");
             parts.add(new Part(current));
         }
         Part part = parts.get(count++);

@@ -1,8 +1,12 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.budget.RequestAccount;
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.coordinator.request.RequestDeadline;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.guardrails.GuardrailCheck;
 import io.helenus.engine.query.sharing.SharedRead;
 import io.helenus.engine.query.sharing.SharedReads;
@@ -10,7 +14,9 @@ import io.helenus.engine.udf.RequestCalls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +48,11 @@ public final class Request {
     public int pageBytesMax = PAGE_BYTES_MAX;
 
     public Recipient recipient = Recipient.ANY;
+
+    /// What the request draws on when it runs off the event loops; null for the node's own statements.
+    public @Nullable RequestBudget budget;
+
+    private @Nullable RequestAccount account;
 
     /// Microseconds, or [#NO_TIMESTAMP].
     public long defaultTimestamp = NO_TIMESTAMP;
@@ -116,6 +127,8 @@ public final class Request {
         pageSize = 0;
         pagingState = null;
         pageBytesMax = PAGE_BYTES_MAX;
+        budget = null;
+        account = null;
         recipient = Recipient.ANY;
         defaultTimestamp = NO_TIMESTAMP;
         nowInSeconds = NO_NOW;
@@ -138,6 +151,41 @@ public final class Request {
         tracingId = null;
         customPayload = Map.of();
         return this;
+    }
+
+    /// Opens an account for one run off the event loops. The caller closes it.
+    public RequestAccount openAccount() {
+        String role = client.role();
+        account =
+                new RequestAccount(
+                        Objects.requireNonNull(budget),
+                        role != null ? role : client,
+                        this::requireWanted);
+        return account;
+    }
+
+    /// Runs a continuation of the request, on a thread that may wait.
+    <T> T charged(Supplier<T> work) {
+        if (account != null) { // a second one could wait for the memory of the first
+            return account.run(work);
+        }
+        if (budget == null) {
+            return work.get();
+        }
+        try (RequestAccount opened = openAccount()) {
+            return opened.run(work);
+        } finally {
+            account = null;
+        }
+    }
+
+    private void requireWanted() {
+        if (recipient.hasLeft()) {
+            throw new CqlException(ErrorCode.SERVER_ERROR, "The client has disconnected");
+        }
+        if (deadline != null) {
+            long _ = deadline.requireTimeLeft();
+        }
     }
 
     public boolean isTraced() {
@@ -203,6 +251,8 @@ public final class Request {
         copy.pageSize = pageSize;
         copy.pagingState = pagingState;
         copy.pageBytesMax = pageBytesMax;
+        copy.budget = budget;
+        copy.account = account;
         copy.defaultTimestamp = defaultTimestamp;
         copy.nowInSeconds = nowInSeconds;
         copy.begunMicros = begunMicros;

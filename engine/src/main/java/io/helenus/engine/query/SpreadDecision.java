@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.error.CqlException;
@@ -8,9 +9,12 @@ import io.helenus.engine.paxos.PaxosRequest;
 import io.helenus.engine.replica.PartitionLocks.Turn;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.UncheckedIOException;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A conditional write to rows that other nodes have. It keeps the partition's turn, and a worker of its own, until the
@@ -39,8 +43,18 @@ final class SpreadDecision implements ConditionalWrite {
     /// @param loop that runs the caller; null to wait here until the client is told
     void begin(@Nullable Executor loop) {
         Request request = batch.request();
+        Decision decision;
         try {
-            Decision decision = run.decision();
+            decision = run.decision();
+        } catch (BlockNotCachedException e) { // too much for a loop: the caller starts again
+            worker.endWrite();
+            workers.giveBack(worker);
+            throw e;
+        } catch (RuntimeException e) {
+            failed(e);
+            return;
+        }
+        try {
             unused = decision;
             shared.coordinator()
                     .decide(
@@ -57,6 +71,12 @@ final class SpreadDecision implements ConditionalWrite {
 
     @Override
     public @Nullable MutationBatch decide(PaxosRequest paxos, boolean mayWait) {
+        Supplier<Optional<MutationBatch>> step =
+                () -> Optional.ofNullable(evaluate(paxos, mayWait));
+        return (mayWait ? batch.request().charged(step) : Charge.onLoop(step)).orElse(null);
+    }
+
+    private @Nullable MutationBatch evaluate(PaxosRequest paxos, boolean mayWait) {
         Decision decision = unused;
         unused = null;
         if (decision == null) {

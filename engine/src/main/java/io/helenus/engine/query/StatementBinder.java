@@ -17,6 +17,7 @@ import io.helenus.cql.ast.Transaction;
 import io.helenus.cql.ast.Truncate;
 import io.helenus.cql.ast.Use;
 import io.helenus.cql.ast.Using;
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.placement.ReplicatedTable;
@@ -67,6 +68,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Text to bound statement: parses, and binds to one schema. One thread at a time.
 final class StatementBinder {
+    private static final String PARSED = "the parsed statement";
+
+    /// Per token: the syntax tree and the plan, which the request keeps.
+    private static final int TOKEN_BYTES = 64;
+
+    /// Per token: the parse tree, which is garbage once the statement is parsed.
+    private static final int TREE_BYTES = 192;
+
+    private static final int TOKEN_WORK = 600;
+
     /// By keyspace. The statements of a batch share them, and so their limits.
     private final Map<String, TypeNames> typeNames = new HashMap<>();
 
@@ -93,8 +104,19 @@ final class StatementBinder {
     }
 
     static CqlParser.Parsed parse(String text) {
+        Charge.memory(2L * text.length(), PARSED);
+        int[] tokens = {0};
         try {
-            return CqlParser.parseWithMarkers(text);
+            CqlParser.Parsed parsed =
+                    CqlParser.parseWithMarkers(
+                            text,
+                            () -> {
+                                tokens[0]++;
+                                Charge.memory(TOKEN_BYTES + TREE_BYTES, PARSED);
+                                Charge.work(TOKEN_WORK);
+                            });
+            Charge.refund((long) tokens[0] * TREE_BYTES);
+            return parsed;
         } catch (CqlSyntaxException e) {
             throw CqlException.syntax(String.valueOf(e.getMessage()));
         }

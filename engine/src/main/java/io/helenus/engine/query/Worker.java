@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.plan.Workspace;
@@ -20,7 +21,7 @@ final class Worker implements AutoCloseable {
     final Workspace workspace;
     final SelectExecution select;
     final WriteTimes times = new WriteTimes();
-    final ByteWriter mutationBytes = new ByteWriter(1024);
+    final ByteWriter mutationBytes = Charge.writer(1024, "a mutation");
     final MutationWriter mutation = new MutationWriter(mutationBytes);
     final MutationCollector collector = new MutationCollector();
     final BatchGuard batches;

@@ -338,7 +338,8 @@ final class Writing {
         Worker worker = workers.take();
         try {
             ByteWriter body = new ByteWriter();
-            if (run(worker, batch, body, turn, true) == Outcome.DONE) {
+            if (batch.request().charged(() -> run(worker, batch, body, turn, true))
+                    == Outcome.DONE) {
                 batch.later().done(body.toArray(), batch.request().warnings());
             }
         } catch (RuntimeException e) {

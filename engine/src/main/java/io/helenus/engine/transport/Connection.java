@@ -1,5 +1,6 @@
 package io.helenus.engine.transport;
 
+import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.tls.TlsSessions;
@@ -47,6 +48,14 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// There is no room for a large request that has begun to arrive.
     static final int NO_ROOM = 16;
 
+    static final int TURN_USED = 32;
+
+    /// The work after which a connection lets the loop serve the others, in the units of [Charge#work].
+    private static final long TURN_WORK = 4_000_000;
+
+    /// What a request costs beyond its charges.
+    private static final long REQUEST_WORK = 2_000;
+
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
     private static final long LINGER_MILLIS = 1000;
     private static final int PARKED_AT_A_TIME = 8;
@@ -63,6 +72,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private final Set<ServerEvent.Type> registered = EnumSet.noneOf(ServerEvent.Type.class);
 
     private int pauses;
+    private long turnWork;
     private int waitingForReaders;
     private int inFlight;
     private long inFlightBytes;
@@ -146,6 +156,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         this.context = context;
+        loop.account.bind();
         outbound = new Outbound(context, loop, results);
         SocketAddress remote = context.channel().remoteAddress();
         String text = remote == null ? "unknown" : remote.toString();
@@ -184,6 +195,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
+        turnWork = 0;
         if (inbound.awaitsRest() && !stopped()) {
             IoTransport.acknowledge(context.channel());
         }
@@ -514,6 +526,24 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     // Reading on and off.
+
+    /// Counts a request's work on the loop. Requests that were received beyond a turn wait until the loop has polled
+    /// its other connections.
+    void worked(long units) {
+        turnWork += REQUEST_WORK + units;
+        if (turnWork > TURN_WORK && (pauses & TURN_USED) == 0) {
+            pause(TURN_USED);
+            // A plain task could run before the next poll.
+            var _ =
+                    loop.eventLoop.schedule(
+                            Callbacks.logged(this::startTurn), 0, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void startTurn() {
+        turnWork = 0;
+        resume(TURN_USED);
+    }
 
     void waitForReaders() {
         waitingForReaders++;

@@ -1,5 +1,6 @@
 package io.helenus.engine.transport;
 
+import io.helenus.engine.budget.RequestAccount;
 import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
@@ -86,6 +87,8 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
     @Nullable Deferred next;
 
     private @Nullable ByteWriter readerBody; // once it has run on a reader thread
+    private volatile @Nullable RequestAccount
+            account; // from its run on a reader thread to its outcome
     private long taken; // of the client's share, for the answer that is being made
     private long needed; // before it is made again
     private boolean patient; // pages would not help it
@@ -134,6 +137,11 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
 
     int bytes() {
         return bytes;
+    }
+
+    /// Counts what the request has built on the loop, such as its mutations, as bytes in flight.
+    void holds(int more) {
+        bytes += more;
     }
 
     /// Its tracing id and warnings go into the answer.
@@ -223,14 +231,17 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         begins(loop.shared.nanoTime.getAsLong());
         ByteWriter out = new ByteWriter(FIRST_BYTES);
         readerBody = out;
+        RequestAccount charged = theirs.openAccount();
+        account = charged;
         try {
-            Outcome outcome = mine.run(theirs, out, true, this);
+            Outcome outcome = charged.run(() -> mine.run(theirs, out, true, this));
             if (outcome == Outcome.DONE) {
                 finish(out.array(), out.length(), theirs.warnings(), null);
             } else if (outcome == Outcome.NEEDS_IO) {
                 throw new IllegalStateException("NEEDS_IO where I/O is allowed");
             }
         } catch (NoRoomException e) {
+            closeAccount();
             giveBackTaken();
             theirs.startOver();
             leaveSharedRead(null);
@@ -294,8 +305,11 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         loop.busy = true;
         Outcome outcome = Outcome.DONE;
         CqlException failure = null;
+        loop.account.start();
         try {
             outcome = mine.run(theirs, out, false, this);
+        } catch (BlockNotCachedException e) { // too much for a loop
+            outcome = Outcome.NEEDS_IO;
         } catch (CqlException e) {
             failure = e;
         } catch (OutOfMemoryError e) {
@@ -306,6 +320,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
             failure = Dispatcher.serverError(e);
         } finally {
             loop.busy = false;
+            long _ = loop.account.stop();
             if (outcome == Outcome.ASKED && theirs.asked != null) { // after waiting for its group
                 awaitAnswers(theirs.asked);
             } else if (outcome != Outcome.DONE) {
@@ -477,6 +492,7 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         if (!completed.compareAndSet(false, true)) {
             return false; // a second outcome is a mistake of its sender; the first one stands
         }
+        closeAccount();
         leaveSharedRead(failure);
         body = bytes;
         bodyLength = length;
@@ -486,6 +502,14 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         connection().results().take(length);
         giveBackTaken();
         return true;
+    }
+
+    private void closeAccount() {
+        RequestAccount open = account;
+        if (open != null) {
+            account = null;
+            open.close();
+        }
     }
 
     private void post(Runnable task) {

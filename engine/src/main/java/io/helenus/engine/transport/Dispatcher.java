@@ -12,6 +12,7 @@ import io.helenus.engine.query.RequestHandler.BatchEntry;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.RequestHandler.Prepared;
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -108,10 +109,12 @@ final class Dispatcher {
             loop.spare().scheduled(level, queuedNanos);
             request.queuedNanos = queuedNanos;
             request.recipient = loop.spare();
+            request.budget = loop.shared.budget;
             request.sharedReads = loop.sharedReads;
             if (request.tracing) {
                 loop.spare().request(request);
             }
+            loop.account.start();
             run(client, opcode, stream, request);
         } catch (CqlException e) {
             abandonSpare(request, e.code());
@@ -122,6 +125,8 @@ final class Dispatcher {
             abandonSpare(request, ErrorCode.SERVER_ERROR);
             LOG.error("{} of {} failed", Protocol.name(opcode), client, e);
             sendError(client, replyVersion, stream, serverError(e), List.of());
+        } finally {
+            client.worked(loop.account.stop() + length);
         }
     }
 
@@ -232,7 +237,12 @@ final class Dispatcher {
         }
         RequestDecoder.readOptions(in, request);
         ByteWriter body = loop.bodyWriter();
-        Outcome outcome = handler.execute(prepared, request, body, false, loop.spare());
+        Outcome outcome;
+        try {
+            outcome = handler.execute(prepared, request, body, false, loop.spare());
+        } catch (BlockNotCachedException e) { // too much for a loop
+            outcome = Outcome.NEEDS_IO;
+        }
         if (outcome == Outcome.DONE) {
             sendDone(client, request, body);
         } else if (outcome == Outcome.LATER) {
@@ -276,7 +286,12 @@ final class Dispatcher {
             return;
         }
         ByteWriter body = loop.bodyWriter();
-        Outcome outcome = mine.query(text, request, body, false, loop.spare());
+        Outcome outcome;
+        try {
+            outcome = mine.query(text, request, body, false, loop.spare());
+        } catch (BlockNotCachedException e) { // too much for a loop
+            outcome = Outcome.NEEDS_IO;
+        }
         if (outcome == Outcome.DONE) {
             sendDone(client, request, body);
         } else if (outcome == Outcome.LATER) {
@@ -341,7 +356,12 @@ final class Dispatcher {
         RequestDecoder.readBatchOptions(in, request);
         if (textChars <= LOOP_TEXT_CHARS_MAX) {
             ByteWriter body = loop.bodyWriter();
-            Outcome outcome = handler.batch(kind, entries, request, body, false, loop.spare());
+            Outcome outcome;
+            try {
+                outcome = handler.batch(kind, entries, request, body, false, loop.spare());
+            } catch (BlockNotCachedException e) { // too much for a loop
+                outcome = Outcome.NEEDS_IO;
+            }
             if (outcome == Outcome.DONE) {
                 sendDone(client, request, body);
                 return;
@@ -422,6 +442,7 @@ final class Dispatcher {
     }
 
     private void later(Connection client, Supplier<String> task) {
+        loop.spare().holds(loop.account.bytes());
         Deferred ticket = track(client);
         long now = loop.shared.nanoTime.getAsLong();
         ticket.describe(task, now);

@@ -1,5 +1,6 @@
 package io.helenus.engine.transport;
 
+import io.helenus.engine.budget.LoopAccount;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.Request;
@@ -38,6 +39,7 @@ final class LoopState {
     final PageBuffer pages;
 
     final Request request = new Request();
+    final LoopAccount account = new LoopAccount();
     final SharedReads sharedReads = new SharedReads();
     final BodyReader reader = new BodyReader();
     final ByteWriter prefix = new ByteWriter(64);

@@ -1,6 +1,7 @@
 package io.helenus.engine.transport;
 
 import io.helenus.engine.authentication.Authenticator;
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.query.RequestHandler;
@@ -65,6 +66,11 @@ public final class NativeServer implements AutoCloseable {
     /// Schedules requests by their service level. Call it before the server is started.
     public void scheduleWith(ServiceLevelScheduler scheduler) {
         shared.scheduler = scheduler;
+    }
+
+    /// Shares a budget with the node's other ports. Call it before the server is started.
+    public void chargeTo(RequestBudget budget) {
+        shared.budget = budget;
     }
 
     /// Sets the port's TLS policy, before it is started.

@@ -1,6 +1,7 @@
 package io.helenus.engine.transport;
 
 import io.helenus.engine.authentication.Authenticator;
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.select.SpareBuffers;
@@ -28,6 +29,9 @@ final class Shared {
     /// Set before the server starts; null if it has no service levels.
     @Nullable ServiceLevelScheduler scheduler;
 
+    /// Set before the server starts.
+    RequestBudget budget;
+
     final RequestMemory requests;
 
     final ResultMemory results;
@@ -44,6 +48,7 @@ final class Shared {
             LongSupplier nanoTime,
             Authenticator authenticator) {
         this.options = options;
+        budget = options.newBudget(nanoTime);
         requests = new RequestMemory(options.inFlightBytesMax());
         results = new ResultMemory(options.resultBytesMax());
         this.handler = handler;

@@ -1,5 +1,8 @@
 package io.helenus.engine.transport;
 
+import io.helenus.engine.budget.RequestBudget;
+import java.util.function.LongSupplier;
+
 /// Limits of the native protocol server. The names in `helenus.yaml` are in brackets.
 ///
 /// @param transport how sockets are driven; [IoTransport#AUTO] picks what was measured to be cheapest
@@ -24,6 +27,8 @@ package io.helenus.engine.transport;
 /// @param resultBytesMax bytes of results that are being made, or were and no socket has taken them yet,
 ///     above which no more are made; one client has at most half
 ///     (`native_transport_max_result_data_in_flight`)
+/// @param budgetBytesMax memory that requests use while they execute, on all ports (`request_memory_budget`)
+/// @param requestBytesMax the same for one request (`max_request_memory`)
 public record TransportOptions(
         IoTransport transport,
         int loops,
@@ -38,7 +43,9 @@ public record TransportOptions(
         long stalledMillisMax,
         long idleMillisMax,
         boolean nodelay,
-        long resultBytesMax) {
+        long resultBytesMax,
+        long budgetBytesMax,
+        long requestBytesMax) {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;
     private static final int FRAME_BYTES_LIMIT = 256 * MIB;
@@ -97,7 +104,9 @@ public record TransportOptions(
                 60_000,
                 0,
                 true,
-                64L * MIB);
+                64L * MIB,
+                128L * MIB,
+                96L * MIB);
     }
 
     public TransportOptions withTransport(IoTransport other) {
@@ -115,7 +124,13 @@ public record TransportOptions(
                 stalledMillisMax,
                 idleMillisMax,
                 nodelay,
-                resultBytesMax);
+                resultBytesMax,
+                budgetBytesMax,
+                requestBytesMax);
+    }
+
+    public RequestBudget newBudget(LongSupplier nanoTime) {
+        return new RequestBudget(budgetBytesMax, requestBytesMax, nanoTime);
     }
 
     private static void check(boolean valid, String name, long value, String allowed) {

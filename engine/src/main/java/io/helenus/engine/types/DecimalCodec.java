@@ -1,5 +1,6 @@
 package io.helenus.engine.types;
 
+import io.helenus.engine.types.number.BigNumbers;
 import io.helenus.sstable.model.ByteWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -35,6 +36,7 @@ final class DecimalCodec extends ValueCodec {
         if (length != 0 && length < SCALE_BYTES) {
             throw new InvalidValueException("Expected 0 or at least 4 bytes (" + length + ")");
         }
+        BigNumbers.chargeBytes(length); // comparing it converts it to digits
     }
 
     @Override
@@ -166,7 +168,7 @@ final class DecimalCodec extends ValueCodec {
 
     private static void writeUnscaled(StringBuilder text, boolean negative, ByteWriter out) {
         if (text.length() > LONG_DIGITS) {
-            BigInteger unscaled = new BigInteger(text.toString());
+            BigInteger unscaled = BigNumbers.parseInteger(text.toString());
             out.writeBytes((negative ? unscaled.negate() : unscaled).toByteArray());
             return;
         }
@@ -245,6 +247,7 @@ final class DecimalCodec extends ValueCodec {
             out.append("null");
             return;
         }
+        BigNumbers.chargeBytes(length);
         out.append(toBigDecimal(value, offset, length));
     }
 

@@ -1,5 +1,6 @@
 package io.helenus.engine.types;
 
+import io.helenus.engine.types.number.BigNumbers;
 import io.helenus.sstable.model.ByteWriter;
 import java.math.BigInteger;
 
@@ -62,6 +63,7 @@ final class VarintCodec extends ValueCodec {
             out.append("null");
             return;
         }
+        BigNumbers.chargeBytes(length);
         out.append(new BigInteger(value, offset, length));
     }
 

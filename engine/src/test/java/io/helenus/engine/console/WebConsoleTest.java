@@ -200,6 +200,16 @@ final class WebConsoleTest {
     }
 
     @Test
+    void aScriptWithTooManyStatementsIsRefusedBeforeItIsSplit() throws IOException {
+        String script = Json.object().put("text", "a;".repeat(500_000)).text();
+
+        ConsoleClient.Reply reply = client.send("POST", "/console/split", script);
+
+        assertThat(reply.status()).isEqualTo(413);
+        assertThat(reply.body()).contains("the statements of the text", "max_request_memory");
+    }
+
+    @Test
     void aSingleNodeHasEveryReport() throws IOException {
         List<String> names = Stream.of(Report.values()).map(Report::toString).toList();
         List<Json.Members> nodes =

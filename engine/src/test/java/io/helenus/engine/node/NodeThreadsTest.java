@@ -2,6 +2,7 @@ package io.helenus.engine.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.budget.RequestBudget;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -13,7 +14,8 @@ final class NodeThreadsTest {
     @Test
     void readersThatWaitForTheObjectStoreDoNotHoldUpThePool() throws Exception {
         Semaphore store = new Semaphore(0);
-        NodeThreads threads = new NodeThreads(1, 2 * WAITERS);
+        NodeThreads threads =
+                new NodeThreads(1, 2 * WAITERS, new RequestBudget(2, 1, System::nanoTime));
         try (threads) {
             for (int i = 0; i < WAITERS; i++) {
                 threads.readers()

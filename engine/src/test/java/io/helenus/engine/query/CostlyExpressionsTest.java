@@ -32,7 +32,11 @@ class CostlyExpressionsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        node = Helenus.embedded().dataDirectory(directory).start();
+        node =
+                Helenus.embedded()
+                        .dataDirectory(directory)
+                        .set("request_memory_budget", "64MiB")
+                        .start();
         client = new LocalNode(node);
         String elements =
                 IntStream.range(0, ELEMENTS)
@@ -88,7 +92,7 @@ class CostlyExpressionsTest {
     }
 
     @Test
-    void oneStoredValueMayBeLargerThanTheLimit() {
+    void aFunctionTakesALargeStoredValue() {
         String mib = "x".repeat(1 << 20);
         for (int i = 0; i < 33; i++) {
             client.run("UPDATE ks.t SET m[%d] = '%s' WHERE k = 3".formatted(i, mib));
@@ -99,6 +103,54 @@ class CostlyExpressionsTest {
                                 .lines()
                                 .getLast())
                 .endsWith("33");
+    }
+
+    @Test
+    void aValueThatIsWrittenToManyPartitionsHasALimit() {
+        String keys =
+                IntStream.range(100, 10_100)
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(", "));
+
+        List<String> lines =
+                ask(
+                        "UPDATE ks.t SET s = '%s' WHERE k IN (%s)"
+                                .formatted("x".repeat(100_000), keys),
+                        200 * MIB);
+
+        assertThat(lines.getFirst())
+                .startsWith("! 2200 The request needs")
+                .contains("for mutations");
+        assertThat(client.query("SELECT count(*) FROM ks.t WHERE k = 100").lines().getLast())
+                .endsWith("0");
+    }
+
+    @Test
+    void aReadCannotLookUpEveryPairOfTwoLongLists() {
+        client.run("CREATE TABLE ks.pairs (k int, c int, PRIMARY KEY (k, c))");
+        String values =
+                IntStream.range(0, 4_000)
+                        .mapToObj(Integer::toString)
+                        .collect(Collectors.joining(", "));
+
+        List<String> lines =
+                ask(
+                        "SELECT * FROM ks.pairs WHERE k IN (%s) AND c IN (%s)"
+                                .formatted(values, values),
+                        100 * MIB);
+
+        assertThat(lines.getFirst())
+                .startsWith("! 2200 The values of IN select 4000 rows in each of 4000 partitions");
+    }
+
+    @Test
+    void aNumberWithMillionsOfDigitsIsRefusedBeforeItIsConverted() {
+        List<String> lines =
+                ask("SELECT (varint) %s FROM ks.t".formatted("7".repeat(2_000_000)), 100 * MIB);
+
+        assertThat(lines.getFirst())
+                .startsWith("! 2200 A number has 2000000 digits")
+                .endsWith("250000");
     }
 
     static Stream<String> sixty() {
@@ -121,6 +173,7 @@ class CostlyExpressionsTest {
         return Stream.of(
                 Arguments.of("a sum of texts", "mask_hash(%s)".formatted(times(25, "s", " + "))),
                 Arguments.of("a list", "collection_count([%s])".formatted(times(500, "s", ", "))),
+                Arguments.of("aggregates", times(500, "max(s)", ", ")),
                 Arguments.of("JSON", "JSON " + times(500, "s", ", ")),
                 Arguments.of("one column", times(500, "s", ", ")),
                 Arguments.of("quotes that double", within(40, "to_json(", "(text) '\"'", ")")));
@@ -134,7 +187,7 @@ class CostlyExpressionsTest {
         assertThat(lines.getFirst())
                 .as(name)
                 .matches(
-                        "! 2200 The values that are computed for one row have \\d+ bytes or more,"
-                                + " the limit is 33554432");
+                        "! 2200 The request needs at least \\d+ bytes of memory, the last \\d+ for [a-z ]+;"
+                                + " the limit is 50331648 \\(max_request_memory\\)");
     }
 }

@@ -32,6 +32,7 @@ final class TransactionLimitsTest {
                 Helenus.embedded()
                         .dataDirectory(directory)
                         .set("cas_contention_timeout", "60s")
+                        .set("max_request_memory", "32MiB")
                         .start()) {
             LocalNode client = new LocalNode(node);
             client.run(
@@ -43,7 +44,7 @@ final class TransactionLimitsTest {
                     .isEqualTo(
                             "! 2200 The transaction writes more than the limit of 4194304 bytes");
             assertThat(run(client, numbered(LET, 33) + numbered(COPY, 1)))
-                    .endsWith("the limit is 33554432");
+                    .endsWith("the limit is 33554432 (max_request_memory)");
             assertThat(run(client, numbered(LET, 1_000) + numbered(COPY, 1)))
                     .endsWith("1001 LET assignments and writes, but at most 1000 are allowed");
             assertThat(client.query("SELECT k FROM ks.t").lines()).containsExactly("k int", ": 0");

@@ -84,7 +84,9 @@ class TypeLimitsTest {
                 "SELECT %s FROM ks.t"
                         .formatted(times(500, "mask_default((vector<float, 4000000>) null)")),
                 "the limit is 67108864");
-        assertRefused("SELECT %s FROM ks.t".formatted(times(500, "mask_default(v)")), "33554432");
+        assertRefused(
+                "SELECT %s FROM ks.t".formatted(times(500, "mask_default(v)")),
+                "(max_request_memory)");
     }
 
     @Test

@@ -30,7 +30,9 @@ final class Limits {
                 stalledMillis,
                 idleMillis,
                 true,
-                resultBytes);
+                resultBytes,
+                128L << 20,
+                96L << 20);
     }
 
     static TransportOptions with(int frameBytes, long perConnection, long total) {

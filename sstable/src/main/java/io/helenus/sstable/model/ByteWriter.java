@@ -4,6 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /// A growing byte array that is written at its end and reused. All integers are big-endian.
 /// Belongs to one thread; [#array] changes when it grows.
@@ -15,11 +16,23 @@ public final class ByteWriter {
     private static final VarHandle SHORT =
             MethodHandles.byteArrayViewVarHandle(short[].class, ByteOrder.BIG_ENDIAN);
 
+    private final @Nullable GrowthListener listener;
     private byte[] array;
     private int length;
 
+    /// Is called before a writer allocates, and may throw to prevent it.
+    @FunctionalInterface
+    public interface GrowthListener {
+        void beforeGrowth(int additionalBytes);
+    }
+
     public ByteWriter(int capacity) {
+        this(capacity, null);
+    }
+
+    public ByteWriter(int capacity, @Nullable GrowthListener listener) {
         array = new byte[capacity];
+        this.listener = listener;
     }
 
     public ByteWriter() {
@@ -171,9 +184,16 @@ public final class ByteWriter {
 
     private void grow(int count) {
         int needed = Math.addExact(length, count);
-        array = Arrays.copyOf(array, Math.max(needed, (int) Math.min(2L * array.length, MAX)));
+        // A charged writer grows by less, because its spare capacity counts against a limit.
+        int step = listener != null && array.length > DOUBLED_MAX ? array.length / 4 : array.length;
+        int capacity = Math.max(needed, (int) Math.min((long) array.length + step, MAX));
+        if (listener != null) {
+            listener.beforeGrowth(capacity - array.length);
+        }
+        array = Arrays.copyOf(array, capacity);
     }
 
+    private static final int DOUBLED_MAX = 4 << 20;
     private static final int MAX = Integer.MAX_VALUE - 16;
 
     public static long getLong(byte[] from, int at) {

@@ -129,7 +129,8 @@ abstract class ModuleDirections {
     private static Stream<Layer> innerPackages() {
         return Stream.of(
                 Layer.of("engine.error"),
-                Layer.of("engine.json"),
+                Layer.of("engine.budget", "sstable", "engine.error"),
+                Layer.of("engine.json", "engine.error"),
                 Layer.of("engine.objectstore"),
                 Layer.of("engine.metrics", "gossip", "engine.error"),
                 Layer.of("engine.tls", "engine.metrics"),
@@ -729,6 +730,10 @@ abstract class ModuleDirections {
     }
 
     private static boolean allowed(Layer layer, JavaClass used) {
+        // Whatever can fail a request can also charge it.
+        if (layer.mayUse().contains("engine.error") && isIn(used, "engine.budget")) {
+            return true;
+        }
         return !used.getPackageName().startsWith(OURS)
                 || isIn(used, layer.name())
                 || layer.mayUse().stream().anyMatch(name -> isIn(used, name));

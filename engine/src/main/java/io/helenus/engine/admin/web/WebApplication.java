@@ -1,5 +1,6 @@
 package io.helenus.engine.admin.web;
 
+import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.json.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -40,4 +41,7 @@ public interface WebApplication {
 
     /// Runs on an admin thread, which may do I/O but must not wait for long.
     CompletionStage<Response> respond(Request request) throws IOException;
+
+    /// What all requests to the port draw on.
+    RequestBudget budget();
 }

@@ -1,5 +1,6 @@
 package io.helenus.engine.monitoring.sources;
 
+import com.sun.management.ThreadMXBean;
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.helenus.engine.metrics.registry.MetricFamily;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
@@ -35,6 +36,12 @@ public final class JvmSource implements MetricSource {
         }
         out.gauge("jvm_threads_current", "Live platform threads.")
                 .add(ManagementFactory.getThreadMXBean().getThreadCount());
+        if (ManagementFactory.getThreadMXBean() instanceof ThreadMXBean threads) {
+            out.counter(
+                            "jvm_memory_allocated_bytes_total",
+                            "Heap memory that all threads have allocated.")
+                    .add(Math.max(0, threads.getTotalThreadAllocatedBytes()));
+        }
         process(out);
     }
 

@@ -12,6 +12,7 @@ import io.helenus.engine.auth.ServiceLevel.WorkloadType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.types.number.BigNumbers;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -140,7 +141,8 @@ final class ServiceLevelPlanner {
             return ifNull;
         }
         if (value.kind() == Term.Kind.INTEGER) {
-            BigInteger number = new BigInteger(value.text());
+            BigNumbers.chargeDigits(value.text().length());
+            BigInteger number = BigNumbers.parseInteger(value.text());
             if (number.signum() > 0 && number.compareTo(BigInteger.valueOf(max)) <= 0) {
                 return number.intValue();
             }

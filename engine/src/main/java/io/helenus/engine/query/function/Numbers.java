@@ -3,6 +3,7 @@ package io.helenus.engine.query.function;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.types.number.BigNumbers;
 import io.helenus.sstable.model.ByteWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -72,6 +73,7 @@ final class Numbers {
     }
 
     static BigInteger toBigInteger(NativeType type, Slice value) {
+        BigNumbers.chargeBytes(value.length());
         return type == NativeType.VARINT
                 ? new BigInteger(value.array(), value.offset(), value.length())
                 : BigInteger.valueOf(toLong(type, value));
@@ -98,6 +100,7 @@ final class Numbers {
     }
 
     private static BigDecimal decimal(Slice value) {
+        BigNumbers.chargeBytes(value.length());
         byte[] array = value.array();
         int at = value.offset();
         return new BigDecimal(

@@ -5,6 +5,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.types.number.BigNumbers;
 import io.helenus.sstable.model.ByteWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -236,6 +237,7 @@ public abstract class Total {
         void add(byte[] array, int offset, int length) {
             BigInteger unscaled =
                     new BigInteger(array, offset + Integer.BYTES, length - Integer.BYTES);
+            BigNumbers.chargeBytes(length);
             BigDecimal number = new BigDecimal(unscaled, ByteWriter.getInt(array, offset));
             Decimals.requireNear(total, number, "a sum");
             if (average) {

@@ -249,6 +249,7 @@ public final class ClusteringRestrictions {
                         Combinations.of(prefixes.size(), suffixes.size(), "rows of a partition"));
         for (byte[] prefix : prefixes) {
             for (byte[] suffix : suffixes) {
+                Combinations.charge(prefix.length + suffix.length);
                 all.add(concat(prefix, suffix));
             }
         }

@@ -170,7 +170,7 @@ public final class ColumnCondition {
             for (ValueTerm term : values.each()) {
                 term.evaluate(evaluation, scratch);
                 if (!scratch.isUnset()) {
-                    all.add(scratch.copy());
+                    all.add(scratch.retainedCopy());
                 }
             }
             return all;

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param type of each value
 record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm list) {
+    /// How much larger small elements are as arrays in a list than in the bound value.
+    private static final int SPLIT_FACTOR = 4;
+
     /// For conditions on rows: there null is no value of any, and no mistake.
     List<byte[]> evaluateKnown(Evaluation evaluation, Slice scratch, String column) {
         List<byte[]> values = new ArrayList<>();
@@ -28,7 +32,7 @@ record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm list) {
         }
         for (ValueTerm term : each) {
             term.evaluate(evaluation, scratch);
-            byte[] value = scratch.copy();
+            byte[] value = scratch.retainedCopy();
             if (value != null) {
                 values.add(value);
             }
@@ -84,6 +88,7 @@ record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm list) {
     /// The elements of the list that was bound. Drivers write a null among them as zero bytes, if that is no value of
     /// the type.
     List<byte @Nullable []> split(Slice bound) {
+        Charge.memory((long) SPLIT_FACTOR * bound.length(), "the values of IN");
         List<byte @Nullable []> values = new ArrayList<>();
         var elements = new Elements().wrapCollection(bound.array(), bound.offset(), bound.length());
         while (elements.next()) {

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// What a statement has done so far to the lists of one row: `SET l = l + [3], l[2] = 4` changes the element that it
 /// has just added.
 final class ListEdits {
+    private static final int EDIT_BYTES = 96;
+
     private static final class Edit {
         /// Null if the element is deleted.
         private final byte @Nullable [] value;
@@ -36,6 +39,7 @@ final class ListEdits {
 
     /// @param length of the value; less than zero deletes the element
     void put(ColumnSchema column, ByteWriter path, byte[] value, int offset, int length) {
+        Charge.memory(EDIT_BYTES + Math.max(0, length), "list elements");
         byte[] written = length < 0 ? null : Arrays.copyOfRange(value, offset, offset + length);
         edits.computeIfAbsent(column.id(), _ -> new TreeMap<>(Arrays::compareUnsigned))
                 .merge(path.toArray(), new Edit(written), Edit::and);
@@ -47,6 +51,7 @@ final class ListEdits {
         if (changed == null) {
             return stored;
         }
+        Charge.work((long) EDIT_BYTES * (stored.size() + changed.size()));
         TreeMap<byte[], Edit> all = new TreeMap<>(Arrays::compareUnsigned);
         stored.forEach(element -> all.put(element.path(), new Edit(element.value())));
         all.putAll(changed);

@@ -141,6 +141,7 @@ public final class PartitionRestrictions {
                 if (column.position() == columns.size() - 1) {
                     PartitionKeys.check(bytes, columns.size());
                 }
+                Combinations.charge(order.length() + bytes.length());
                 all.add(new byte[][] {order.toArray(), bytes.toArray()});
             }
         }

@@ -10,7 +10,7 @@ final class RequiredValue {
     /// A copy of the value, which must be neither null nor unset.
     static byte[] required(Slice value, String column) {
         check(value, column);
-        byte[] copy = value.copy();
+        byte[] copy = value.retainedCopy();
         if (copy == null) {
             throw new IllegalStateException("A checked value is null");
         }

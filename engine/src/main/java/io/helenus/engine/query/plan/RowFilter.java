@@ -173,7 +173,7 @@ public final class RowFilter {
     }
 
     private byte[] required(Slice slice, String what) {
-        byte[] copy = slice.copy();
+        byte[] copy = slice.retainedCopy();
         if (copy == null) {
             throw CqlException.invalid(
                     slice.isUnset()

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.guardrails.GuardrailCheck;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
@@ -13,20 +14,20 @@ import org.jspecify.annotations.Nullable;
 public final class Workspace {
     public final Evaluation evaluation;
     public final Slice slice = new Slice();
-    public final ByteWriter partitionKey = new ByteWriter(256);
-    public final ByteWriter position = new ByteWriter(256);
-    public final ByteWriter value = new ByteWriter(1024);
-    public final ByteWriter path = new ByteWriter(64);
+    public final ByteWriter partitionKey = Charge.writer(256, "a value");
+    public final ByteWriter position = Charge.writer(256, "a value");
+    public final ByteWriter value = Charge.writer(1024, "a value");
+    public final ByteWriter path = Charge.writer(64, "a value");
 
     /// What `path` was made of, if it does not give that back; else empty.
-    final ByteWriter pathSpelling = new ByteWriter(64);
+    final ByteWriter pathSpelling = Charge.writer(64, "a value");
 
-    public final ByteWriter spelling = new ByteWriter(64);
+    public final ByteWriter spelling = Charge.writer(64, "a value");
     public final RowWriter row = new RowWriter();
     public final Elements elements = new Elements();
 
     /// Token, length and key of the partition that is being written, for a statement that reads it.
-    public final ByteWriter partition = new ByteWriter(256);
+    public final ByteWriter partition = Charge.writer(256, "a value");
 
     /// Those of the current request; null if none applies.
     public @Nullable GuardrailCheck guardrails;

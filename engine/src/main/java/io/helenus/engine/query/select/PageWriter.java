@@ -1,5 +1,6 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.Recipient;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.result.ResultKind;
@@ -40,7 +41,13 @@ final class PageWriter {
     private final long bytesMax;
     private final SpareBuffers spares;
     private @Nullable SelectPlan plan;
-    private final ByteWriter rows = new ByteWriter(1024);
+    private final ByteWriter rows = new ByteWriter(1024, this::chargeGrowth);
+
+    /// The growth of [#rows] that is charged to the request, because the recipient has not accounted for it yet.
+    private long chargedBytes;
+
+    private int rowsAtGrowth;
+
     private final Slice slice = new Slice();
     private int rowCount;
     private int pageRowsMax;
@@ -86,6 +93,8 @@ final class PageWriter {
         pageBytesMax = request.pageBytesMax;
         recipient = request.recipient;
         roomBytes = Recipient.FREE_BYTES;
+        rowsAtGrowth = 0;
+        chargedBytes = 0;
         sortedBytes = 0;
         int pageSize = selectPlan.nearest() == null ? request.pageSize : 0; // it has one page
         rows.clear();
@@ -358,6 +367,17 @@ final class PageWriter {
         roomBytes = recipient.room(bytes, rowCount + 1, canEnd);
         spares.enlarge(rows);
         return bytes <= roomBytes;
+    }
+
+    /// Rows that the recipient has accepted count against its limits. The row that is being written can have any size.
+    private void chargeGrowth(int bytes) {
+        if (rowCount > rowsAtGrowth) {
+            rowsAtGrowth = rowCount;
+            Charge.refund(chargedBytes);
+            chargedBytes = 0;
+        }
+        Charge.memory(bytes, "a row of the result");
+        chargedBytes += bytes;
     }
 
     /// The part of a row's position that ORDER BY names; nothing for a partition without rows, which

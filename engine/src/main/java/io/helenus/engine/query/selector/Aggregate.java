@@ -1,5 +1,6 @@
 package io.helenus.engine.query.selector;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
@@ -94,9 +95,9 @@ public abstract class Aggregate {
         /// Compares values by what they would be in a row's key.
         private final class ExtremeState implements State {
             private final Slice value = new Slice();
-            private final ByteWriter best = new ByteWriter(16);
-            private ByteWriter bestKey = new ByteWriter(16);
-            private ByteWriter key = new ByteWriter(16);
+            private final ByteWriter best = Charge.writer(16, "the state of aggregates");
+            private ByteWriter bestKey = Charge.writer(16, "the state of aggregates");
+            private ByteWriter key = Charge.writer(16, "the state of aggregates");
 
             @Override
             public void add(RowValues row) {
@@ -146,7 +147,7 @@ public abstract class Aggregate {
         public State start() {
             return new State() {
                 private final Slice value = new Slice();
-                private final ByteWriter first = new ByteWriter(16);
+                private final ByteWriter first = Charge.writer(16, "the state of aggregates");
                 private boolean seen;
                 private boolean isNull = true;
 

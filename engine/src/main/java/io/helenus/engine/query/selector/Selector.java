@@ -1,5 +1,6 @@
 package io.helenus.engine.query.selector;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.function.ScalarFunction;
 import io.helenus.engine.query.term.FunctionTerm;
 import io.helenus.engine.query.term.ValueTerm;
@@ -15,6 +16,11 @@ import org.jspecify.annotations.Nullable;
 
 /// One item of a select list, computed for each row. Immutable.
 public abstract class Selector {
+    /// The budget for rows covers so many selectors.
+    private static final int FREE_ITEMS = 32;
+
+    private static final int ITEM_WORK = 30;
+
     private final CqlType type;
 
     Selector(CqlType type) {
@@ -78,28 +84,15 @@ public abstract class Selector {
         };
     }
 
-    /// Writes a row of a result. Stored columns may be as large as they are; beyond the limit of computed values, all
-    /// others may add as much once more.
+    /// Writes the values of one row of a result.
     public static void writeAll(
             List<Selector> items, RowValues row, Slice scratch, ByteWriter out) {
-        int start = out.length();
-        long added = 0;
-        for (int i = 0; i < items.size(); i++) {
-            int at = out.length();
-            items.get(i).write(row, scratch, out);
-            if (out.length() - start > Evaluation.COMPUTED_BYTES_MAX && !isStoredOnce(items, i)) {
-                Evaluation.requireRoom(added);
-                added += out.length() - at;
-            }
+        if (items.size() > FREE_ITEMS) {
+            Charge.work((long) items.size() * ITEM_WORK);
         }
-    }
-
-    /// Whether an item is a column that none before it is.
-    private static boolean isStoredOnce(List<Selector> items, int item) {
-        return items.get(item) instanceof Column column
-                && items.subList(0, item).stream()
-                        .noneMatch(other ->
-                                other instanceof Column same && same.index == column.index);
+        for (int i = 0; i < items.size(); i++) {
+            items.get(i).write(row, scratch, out);
+        }
     }
 
     /// Writes the value as the protocol's `[bytes]`.
@@ -225,7 +218,7 @@ public abstract class Selector {
         public void evaluate(RowValues row, Slice out) {
             Slice[] values = new Slice[arguments.size()];
             Evaluation evaluation = row.evaluation();
-            int held = 0;
+            long held = 0;
             for (int i = 0; i < values.length; i++) {
                 values[i] = new Slice();
                 arguments.get(i).evaluate(row, values[i]);

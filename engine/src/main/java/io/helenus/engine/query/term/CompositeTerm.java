@@ -27,7 +27,7 @@ final class CompositeTerm extends ValueTerm.Computed {
     @Override
     public void evaluate(Evaluation evaluation, Slice out) {
         byte[] @Nullable [] values = new byte[parts.size()][];
-        int held = 0;
+        long held = 0;
         for (int i = 0; i < values.length; i++) {
             parts.get(i).evaluate(evaluation, out);
             // Of a user type in cells of its own, a field that is not set is null.

@@ -19,7 +19,7 @@ public final class FunctionTerm extends ValueTerm.Computed {
     @Override
     public void evaluate(Evaluation evaluation, Slice out) {
         Slice[] values = new Slice[arguments.size()];
-        int held = 0;
+        long held = 0;
         for (int i = 0; i < values.length; i++) {
             values[i] = new Slice();
             arguments.get(i).evaluate(evaluation, values[i]);

@@ -14,6 +14,7 @@ import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.VectorType;
+import io.helenus.engine.types.number.BigNumbers;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -328,7 +329,8 @@ public class TermTypes implements ArgumentTypes {
             return true;
         }
         try {
-            BigDecimal exact = new BigDecimal(text);
+            BigNumbers.chargeDigits(text.length());
+            BigDecimal exact = BigNumbers.parseDecimal(text);
             return exact.abs().compareTo(DOUBLE_MAX) <= 0
                     && exact.compareTo(BigDecimal.valueOf(exact.doubleValue())) == 0;
         } catch (NumberFormatException e) {

@@ -1,7 +1,7 @@
 package io.helenus.engine.query.transaction;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.result.ResultReader;
-import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.ReferenceValues;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,14 +12,11 @@ final class LetValues implements ReferenceValues {
     /// Empty for a row that does not exist.
     private final List<List<byte @Nullable []>> rows = new ArrayList<>();
 
-    private long bytes;
-
     /// Adds the row of the next `LET`.
     ///
     /// @param result the row count, 0 or 1, and the values, as in the native protocol
     void add(byte[] result, int columns) {
-        bytes += result.length;
-        Evaluation.requireRoom(bytes);
+        Charge.memory(result.length, "the rows of LET");
         ResultReader reader = new ResultReader(result, 0);
         int count = reader.int32() * columns;
         List<byte @Nullable []> values = new ArrayList<>(count);

@@ -6,7 +6,6 @@ import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
-import org.jspecify.annotations.Nullable;
 
 /// One condition of a transaction's `IF`. Immutable.
 public sealed interface TransactionCondition {
@@ -25,7 +24,7 @@ public sealed interface TransactionCondition {
     record HasValue(ValueTerm term, boolean expected) implements TransactionCondition {
         @Override
         public boolean holds(Evaluation evaluation) {
-            return (value(term, evaluation) != null) == expected;
+            return value(term, evaluation).hasBytes() == expected;
         }
     }
 
@@ -34,8 +33,8 @@ public sealed interface TransactionCondition {
             implements TransactionCondition {
         @Override
         public boolean holds(Evaluation evaluation) {
-            byte[] first = value(left, evaluation);
-            byte[] second = value(right, evaluation);
+            byte[] first = value(left, evaluation).copy();
+            byte[] second = value(right, evaluation).copy();
             if (first == null || second == null) {
                 return false;
             }
@@ -53,12 +52,12 @@ public sealed interface TransactionCondition {
         }
     }
 
-    private static byte @Nullable [] value(ValueTerm term, Evaluation evaluation) {
+    private static Slice value(ValueTerm term, Evaluation evaluation) {
         Slice slice = new Slice();
         term.evaluate(evaluation, slice);
         if (slice.isUnset()) {
             throw CqlException.invalid("Invalid 'unset' value in condition");
         }
-        return slice.copy();
+        return slice;
     }
 }

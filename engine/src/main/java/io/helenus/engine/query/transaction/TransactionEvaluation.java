@@ -1,7 +1,6 @@
 package io.helenus.engine.query.transaction;
 
-import static io.helenus.engine.query.value.Evaluation.requireRoom;
-
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.write.MutationBatch;
@@ -60,7 +59,7 @@ final class TransactionEvaluation implements Transaction {
     private final Participants partitions = new Participants();
     private final List<Step> steps = new ArrayList<>();
     private final List<Participant> participants;
-    private final ByteWriter page = new ByteWriter();
+    private final ByteWriter page = Charge.writer(64, "the rows that a transaction reads");
 
     /// @param request asks for one page without metadata
     TransactionEvaluation(
@@ -215,7 +214,6 @@ final class TransactionEvaluation implements Transaction {
                                 shown.value(row, index);
                     };
             ElementWriter.write(page, value);
-            requireRoom(page.length());
         }
         return page.toArray();
     }

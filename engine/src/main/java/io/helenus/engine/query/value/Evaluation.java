@@ -1,5 +1,6 @@
 package io.helenus.engine.query.value;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.udf.RequestCalls;
@@ -10,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 /// The context in which terms are evaluated: the request's bound values, its time, and a buffer for computed
 /// values. One thread reuses it across requests.
 public final class Evaluation {
-    /// Of what is computed for one row or statement: a short text may ask for more than any heap has.
-    public static final int COMPUTED_BYTES_MAX = 32 << 20;
+    private static final int OPERAND_WORK = 100;
+    private static final int BYTE_WORK = 4;
 
     private final TimeUuids timeUuids;
-    private final ByteWriter arena = new ByteWriter(256);
+    private final ByteWriter arena = Charge.writer(256, "computed values");
     private final Slice scratch = new Slice();
     private BoundValues values = new BoundValues();
     private long timestampMicros;
     private long nowSeconds;
-    private long heldBytes;
+
     private RequestCalls functionCalls = new RequestCalls(_ -> {});
     private @Nullable Object owner;
     private @Nullable Object made;
@@ -38,7 +39,7 @@ public final class Evaluation {
         made = null;
         references = null;
         arena.clear();
-        heldBytes = 0;
+
         return this;
     }
 
@@ -99,28 +100,18 @@ public final class Evaluation {
         return arena;
     }
 
-    /// Notes a value that something is about to be computed from.
+    /// Charges a value that something is about to be computed from: the work of reading it, and a copy.
     ///
     /// @return what to [#release] afterwards
-    /// @throws CqlException if those before it are too much: one value may be as large as it is stored
-    public int hold(Slice value) {
+    public long hold(Slice value) {
         int bytes = Math.max(0, value.length());
-        requireRoom(Math.max(heldBytes, arena.length()));
-        heldBytes += bytes;
+        Charge.work(OPERAND_WORK + (long) bytes * BYTE_WORK);
+        Charge.memory(bytes, "computed values");
         return bytes;
     }
 
-    public void release(int bytes) {
-        heldBytes -= bytes;
-    }
-
-    /// @throws CqlException if so many bytes may not be computed
-    public static void requireRoom(long bytes) {
-        if (bytes > COMPUTED_BYTES_MAX) {
-            throw CqlException.invalid(
-                    "The values that are computed for one row have %d bytes or more, the limit is %d"
-                            .formatted(bytes, COMPUTED_BYTES_MAX));
-        }
+    public void release(long bytes) {
+        Charge.refund(bytes);
     }
 
     /// For a value that is used at once.

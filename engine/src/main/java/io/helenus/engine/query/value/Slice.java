@@ -1,11 +1,15 @@
 package io.helenus.engine.query.value;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.BoundValues;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /// A value: a range of a byte array, null or unset. Overwritten by each evaluation; confined to one thread.
 public final class Slice {
+    /// The charge for parsing a term covers a value of this size.
+    private static final int FREE_BYTES = 64;
+
     private static final byte[] NOTHING = new byte[0];
 
     private byte[] array = NOTHING;
@@ -66,6 +70,17 @@ public final class Slice {
 
     /// A copy of the bytes, or null.
     public byte @Nullable [] copy() {
+        if (length > FREE_BYTES) {
+            Charge.work(length);
+        }
         return length < 0 ? null : Arrays.copyOfRange(array, offset, offset + length);
+    }
+
+    /// A [#copy] that the request holds until it ends. Many terms can refer to one large bound value.
+    public byte @Nullable [] retainedCopy() {
+        if (length > FREE_BYTES) {
+            Charge.memory(length, "the values of restrictions and conditions");
+        }
+        return copy();
     }
 }

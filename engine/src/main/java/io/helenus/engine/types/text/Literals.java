@@ -5,9 +5,9 @@ import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UuidCodec;
+import io.helenus.engine.types.number.BigNumbers;
 import io.helenus.sstable.model.ByteWriter;
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -84,7 +84,8 @@ public final class Literals {
 
     private static byte[] varint(String text) {
         try {
-            return new BigInteger(text).toByteArray();
+            BigNumbers.chargeDigits(text.length());
+            return BigNumbers.parseInteger(text).toByteArray();
         } catch (NumberFormatException e) {
             throw new InvalidValueException("unable to make int from '%s'".formatted(text), e);
         }
@@ -92,7 +93,8 @@ public final class Literals {
 
     private static byte[] decimal(String text) {
         try {
-            BigDecimal value = new BigDecimal(text);
+            BigNumbers.chargeDigits(text.length());
+            BigDecimal value = BigNumbers.parseDecimal(text);
             return new ByteWriter()
                     .writeInt(value.scale())
                     .writeBytes(value.unscaledValue().toByteArray())
