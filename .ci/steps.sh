@@ -10,7 +10,7 @@ all_stages() {
   stage slow-tests packages
   # One lane has the steps that listen on 127.0.0.1. The others have addresses of their own; the longest come first.
   local clusters='operations backup upgrade-1a5a83f upgrade-780edd56 resize secure-switch migration secure-clients
-    encryption old-backups cold changes transactions monitoring console load spring host-limits'
+    encryption old-backups cold changes transactions large-requests monitoring console load spring host-limits'
   stage "nine-nodes drivers tour manual $clusters" "$clusters"
   stage start
 }
@@ -200,6 +200,9 @@ step_changes() { short_lived test/cluster/changes.py; }
 
 step transactions 600 'transfers while nodes are killed and paused'
 step_transactions() { test/cluster/transactions.py; }
+
+step large-requests 600 'generated requests with enlarged parts, on a small heap'
+step_large_requests() { test/cluster/large_requests.py; }
 
 step monitoring 600 'Prometheus, the alert rules and the dashboard'
 step_monitoring() { test/cluster/monitoring.py 127.0.27.; }

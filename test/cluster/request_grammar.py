@@ -1,0 +1,310 @@
+"""Generates requests in which one or two places are repeated, nested or enlarged a thousandfold.
+
+Each rule of the grammar asks `size` for the extent of its places. A request is generated twice from one seed:
+first with every place small, to learn which places it has, and then with one or two of them large.
+"""
+
+import json
+import random
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass, field
+
+from wire import collection, int32
+
+COLUMNS = ("k int, c int, v blob, t text, n varint, d decimal, i int, l list<int>, s set<int>, "
+           "m map<int, blob>, f frozen<list<blob>>, u frozen<tuple<blob, blob>>")
+WIDE_COLUMNS, VIEWS = 1000, 8
+INDEXED = ["t", "i", "n", "l", "s", "keys(m)"]
+
+# The table, and how many times over it stores a write.
+TABLES = {"plain": 1, "feed": 2, "tx": 3, "viewed": 1 + VIEWS, "indexed": 2, "wide": 1}
+
+# Partitions that reads, conditions and some writes address, and about how many bytes each has.
+SMALL, LARGE_VALUES, MANY_ROWS, LARGE_COLLECTIONS = 1, 2, 3, 4
+STORED_BYTES = {SMALL: 100, LARGE_VALUES: 500_000, MANY_ROWS: 100_000, LARGE_COLLECTIONS: 300_000}
+FIRST_WRITTEN_KEY = 100
+
+
+def schema() -> Iterator[str]:
+    wide = "".join(f", w{i} blob" for i in range(WIDE_COLUMNS))
+    extras = {"feed": " WITH cdc = {'enabled': true}", "tx": " WITH transactional_mode = 'full'"}
+    for table in TABLES:
+        yield (f"CREATE TABLE g.{table} ({COLUMNS}{wide if table == 'wide' else ''}, PRIMARY KEY (k, c))"
+               + extras.get(table, ""))
+    for i in range(VIEWS):
+        yield (f"CREATE MATERIALIZED VIEW g.view{i} AS SELECT * FROM g.viewed "
+               "WHERE k IS NOT NULL AND c IS NOT NULL PRIMARY KEY (c, k)")
+    for column in INDEXED:
+        yield f"CREATE INDEX ON g.indexed ({column}) USING 'sai'"
+    yield "CREATE TABLE g.counts (k int, c int, i counter, PRIMARY KEY (k, c))"
+
+
+def stored_rows(table: str) -> Iterator[tuple[str, list[bytes]]]:
+    insert = f"INSERT INTO g.{table} (k, c, v, t, n, d, i) VALUES (?, 0, ?, 'a\"b', 7, 1.5, 1)"
+    yield insert, [int32(SMALL), b"x"]
+    yield insert, [int32(LARGE_VALUES), bytes(500_000)]
+    yield insert, [int32(LARGE_COLLECTIONS), b"x"]
+    yield (f"UPDATE g.{table} SET v = 0x01, t = 'a', n = 7, d = 1.5, i = 1 "
+           f"WHERE k = {MANY_ROWS} AND c IN ?", [collection([int32(c) for c in range(1000)])])
+    numbers = collection([int32(i) for i in range(5000)])
+    yield f"UPDATE g.{table} SET l = ?, s = ? WHERE k = {LARGE_COLLECTIONS} AND c = 0", [numbers, numbers]
+
+
+@dataclass
+class Request:
+    """One of: a statement; `entries` times that statement in a BATCH message; a POST to the admin port."""
+
+    text: str = ""
+    named: dict[str, bytes] = field(default_factory=dict)
+    entries: int = 0
+    path: str = ""
+    copies: int = 1  # sent at once
+    touched: int = 0  # the stored bytes that it may read or write
+    large: tuple[str, ...] = ()
+
+
+class Grammar:
+    def __init__(self, seed: int, large: tuple[str, ...]) -> None:
+        self.random, self.large = random.Random(seed), large
+        self.places: set[str] = set()
+        self.request = Request(large=large)
+        self.table = self.random.choice(list(TABLES))
+        self.value_bytes = 0  # of the row that is being written
+
+    def size(self, place: str, small: int, large: int) -> int:
+        self.places.add(place)
+        return large if place in self.large else small
+
+    def choose(self, *rules: Callable[[], str]) -> str:
+        return self.random.choice(rules)()
+
+    def repeat(self, place: str, item: Callable[[int], str], separator: str = ", ") -> str:
+        return separator.join(map(item, range(self.size(place, 1, 1000))))
+
+    def marker(self, name: str, value: bytes) -> str:
+        self.request.named[name] = value
+        return ":" + name
+
+    def nest(self, term: str, *wrappers: str) -> str:
+        wrapper = self.random.choice(wrappers)
+        for _ in range(self.size("nesting", self.random.randint(0, 1), self.random.choice([18, 40, 95]))):
+            term = wrapper.replace("#", term)
+        return term
+
+    # Terms
+
+    def blob(self) -> str:
+        size = self.size("value", 100, 100_000)
+        self.value_bytes += size
+        term = self.choose(lambda: self.marker("v", bytes(size)), lambda: self.marker("v", bytes(size)),
+                           lambda: "0x" + "00" * size)
+        return self.nest(term, "text_as_blob(blob_as_text(#))", "text_as_blob(to_json(blob_as_text(#)))")
+
+    def digits(self) -> str:
+        count = self.size("digits", 5, self.random.choice([5000, 2_000_000]))
+        self.value_bytes += count
+        return "7" * count
+
+    def number(self) -> str:
+        term = self.choose(self.digits, lambda: self.marker("n", b"\x01" * len(self.digits())),
+                           lambda: f"from_json('{self.digits()}')")
+        return term + self.random.choice([" + ", " * "]).join([""] + ["99999"] * self.size("operands", 0, 90))
+
+    def decimal(self) -> str:
+        return self.choose(lambda: f"{self.digits()}.5", lambda: f"1e{self.size('exponent', 2, 999_999_999)}",
+                           lambda: f"from_json('\"{self.digits()}\"')")
+
+    def numbers(self, name: str, place: str, first: int = 0, large: int = 10_000) -> tuple[str, int]:
+        """A list as a marker or as a literal without its brackets, and its length."""
+        items = range(first, first + self.size(place, 2, large))
+        if self.random.random() < 0.6:
+            return self.marker(name, collection([int32(i) for i in items])), len(items)
+        return ", ".join(map(str, items)), len(items)
+
+    def elements(self, brackets: str) -> str:
+        text, count = self.numbers("e", "elements")
+        self.value_bytes += 40 * count
+        return text if text[0] == ":" else brackets[0] + text + brackets[1]
+
+    def among(self, column: str, place: str, first: int) -> tuple[str, int]:
+        text, count = self.numbers(column + "list", place, first)
+        return f"{column} IN {text if text[0] == ':' else f'({text})'}", count
+
+    def stored_key(self) -> int:
+        key = self.size("stored", SMALL, self.random.choice([LARGE_VALUES, MANY_ROWS, LARGE_COLLECTIONS]))
+        self.request.touched += STORED_BYTES[key]
+        return key
+
+    # Writes
+
+    def assignments(self) -> str:
+        def repeated(item: Callable[[int, str], str], term: str, before: str = "", after: str = "") -> str:
+            self.value_bytes *= self.size("assignments", 1, 1000)
+            return before + self.repeat("assignments", lambda i: item(i, term)) + after
+
+        if self.table == "wide":
+            return repeated(lambda i, term: f"w{i} = {term}", self.blob())
+        return self.choose(
+            lambda: f"v = {self.blob()}",
+            lambda: f"v = {self.blob()}",
+            lambda: f"n = {self.number()}",
+            lambda: f"d = {self.decimal()}",
+            lambda: f"s = {self.elements('{}')}",
+            lambda: repeated(lambda _, term: f"l = l + {term}", self.elements("[]")),
+            lambda: repeated(lambda _, term: f"l = l - {term}", self.elements("[]")),
+            lambda: repeated(lambda i, term: f"m[{i}] = {term}", self.blob()),
+            lambda: repeated(lambda i, term: f"{i}: {term}", self.blob(), "m = {", "}"),
+            lambda: repeated(lambda _, term: term, self.blob(), "f = [", "]"))
+
+    def written(self, rows: int) -> None:
+        self.request.touched += rows * (self.value_bytes + 200) * TABLES[self.table]
+        self.value_bytes = 0
+
+    def where_written(self) -> tuple[str, int]:
+        keys, key_count = self.among("k", "keys", FIRST_WRITTEN_KEY)
+        rows, row_count = self.among("c", "clustering keys", 0)
+        return f"WHERE {keys} AND {rows}", key_count * row_count
+
+    def update(self) -> str:
+        assignments, (where, rows) = self.assignments(), self.where_written()
+        self.written(rows)
+        return f"UPDATE g.{self.table} SET {assignments} {where}"
+
+    def delete(self) -> str:
+        where, rows = self.where_written()
+        cells = self.choose(lambda: "", lambda: self.repeat("assignments", lambda i: f"m[{i}]"))
+        self.value_bytes = 10 * len(cells)
+        self.written(rows)
+        return f"DELETE {cells} FROM g.{self.table} {where}"
+
+    def counters(self) -> str:
+        where, rows = self.where_written()
+        self.written(rows)
+        return f"UPDATE g.counts SET {self.repeat('assignments', lambda _: 'i = i + 1')} {where}"
+
+    def one_row(self) -> str:
+        assignments = self.assignments()
+        self.written(1)
+        return f"UPDATE g.{self.table} SET {assignments} WHERE k = {FIRST_WRITTEN_KEY - 1} AND c = 0"
+
+    def insert_json(self) -> str:
+        row = self.choose(lambda: f'"n": {self.digits()}', lambda: f'"d": "{self.digits()}"',
+                          lambda: f'"l": {[0] * self.size("elements", 2, 1_000_000)}')
+        self.value_bytes = 10 * len(row)
+        self.written(1)
+        return f"INSERT INTO g.{self.table} JSON '{{\"k\": {FIRST_WRITTEN_KEY - 2}, \"c\": 0, {row}}}'"
+
+    def conditional(self) -> str:
+        condition = self.choose(lambda: f"v != {self.blob()}", lambda: f"l = {self.elements('[]')}",
+                                lambda: f"n > {self.number()}", lambda: self.among("i", "elements", 0)[0])
+        conditions = self.repeat("conditions", lambda _: condition, " AND ")
+        return f"UPDATE g.{self.table} SET i = 1 WHERE k = {self.stored_key()} AND c = 0 IF {conditions}"
+
+    def batch(self) -> str:
+        statement = self.choose(self.update, self.one_row, self.conditional)
+        count = self.size("entries", 2, 1000)
+        self.request.touched *= count
+        if self.random.random() < 0.5:
+            self.request.entries = count
+            return statement
+        return f"BEGIN UNLOGGED BATCH {'; '.join([statement] * self.fitting(count, statement))} APPLY BATCH"
+
+    @staticmethod
+    def fitting(count: int, text: str) -> int:
+        return max(1, min(count, 8_000_000 // len(text)))
+
+    def transaction(self) -> str:
+        self.table = "tx"
+        key = self.stored_key()
+        read = f"SELECT * FROM g.tx WHERE k = {key} AND c = 0"
+        lets = self.repeat("lets", lambda i: f"LET r{i} = ({read});", " ")
+        returned = self.repeat("selectors", lambda _: "r0.v")
+        conditions = self.repeat("conditions", lambda _: "r0.v IS NOT NULL", " AND ")
+        write = self.choose(self.update, self.one_row,
+                            lambda: "UPDATE g.tx SET v = r0.v WHERE k = 97 AND c = 0")
+        count = self.fitting(self.size("entries", 1, 1000), write)
+        self.request.touched *= count * self.size("lets", 1, 1000)
+        return (f"BEGIN TRANSACTION {lets} SELECT {returned}; IF {conditions} THEN {f'{write}; ' * count}"
+                "END IF COMMIT TRANSACTION")
+
+    # Reads
+
+    def selector(self) -> str:
+        def column() -> str:
+            return self.random.choice(["v", "v", "t", "l", "s", "n", "d"])
+
+        return self.choose(
+            column, column,
+            lambda: f"{self.random.choice(['max', 'min', 'count'])}({column()})",
+            lambda: self.nest(column(), "to_json(#)", "[#]", "(#, 1)", "to_json([#, t])"),
+            lambda: self.nest("n", "(# * n)", "(# + n)"),
+            lambda: f"collection_{self.random.choice(['count', 'max', 'sum'])}(l)",
+            lambda: f"[{self.repeat('parts', lambda _: 'v')}]",
+            lambda: f"{self.random.choice(['writetime', 'ttl'])}({column()})",
+            lambda: f"(blob){self.blob()}",
+            lambda: self.random.choice(["to_json(#)", "cast(# AS text)", "# * #", "# / n"]).replace(
+                "#", f"(varint){self.digits()}"),
+            lambda: self.random.choice(["to_json(#)", "cast(# AS varint)", "round(#)", "# + d", "# % d"])
+            .replace("#", f"(decimal){self.decimal()}"),
+            lambda: f"to_json(blob_as_varint({self.random.choice(['v', self.blob().replace('00', '01')])}))")
+
+    def selectors(self) -> str:
+        selector = self.selector()
+        count = self.fitting(self.size("selectors", 1, 1000), selector)
+        return self.random.choice(["", "", "JSON "]) + ", ".join([selector] * count)
+
+    def select(self) -> str:
+        key = self.stored_key()
+        keys = self.choose(lambda: f"k = {key}", lambda: f"k IN ({self.repeat('keys', lambda _: str(key))})")
+        rest = self.choose(lambda: "", lambda: "GROUP BY k, c", lambda: "ORDER BY c DESC",
+                           lambda: "AND " + self.among("c", "clustering keys", 0)[0])
+        return f"SELECT {self.selectors()} FROM g.{self.table} WHERE {keys} {rest}"
+
+    def select_missing(self) -> str:
+        (keys, key_count), (rows, row_count) = self.among("k", "keys", -20_000), self.among("c", "rows", 0)
+        self.request.touched += 200 * key_count * row_count
+        return f"SELECT {self.selectors()} FROM g.{self.table} WHERE {keys} AND {rows}"
+
+    def filtered(self) -> str:
+        relation = self.choose(
+            lambda: "l CONTAINS 4999", lambda: "s CONTAINS 1", lambda: f"v > {self.blob()}",
+            lambda: self.among("i", "elements", 0)[0], lambda: f"n < {self.number()}")
+        relations = " AND ".join([relation] * self.fitting(self.size("conditions", 1, 1000), relation))
+        return f"SELECT c FROM g.{self.table} WHERE k = {self.stored_key()} AND {relations} ALLOW FILTERING"
+
+    def virtual(self) -> str:
+        selector = self.nest("key", "to_json(#)", "[#]")
+        return f"SELECT {self.repeat('selectors', lambda _: selector)} FROM system.local"
+
+    def changes(self) -> str:
+        self.request.touched += sum(STORED_BYTES.values()) * 10
+        return f"SELECT {self.selectors()} FROM CHANGES OF g.feed LIMIT 3"
+
+    def statement(self) -> str:
+        return self.choose(
+            self.update, self.update, self.update, self.delete, self.counters, self.insert_json,
+            self.conditional, self.batch, self.batch, self.transaction, self.select, self.select, self.select,
+            self.select_missing, self.filtered, self.virtual, self.changes,
+            lambda: "EXPLAIN " + self.select())
+
+    def console(self) -> str:
+        self.request.path = self.random.choice(["/console/split", "/console/cql", "/v1/flush"])
+        if self.request.path == "/console/split":
+            return json.dumps({"text": "a;" * self.size("statements", 500, 500_000)})
+        if self.request.path == "/v1/flush":
+            return '{"keyspace": [' + ",".join(["{}"] * self.size("elements", 300, 300_000)) + "]}"
+        return json.dumps({"statement": self.select()})
+
+    def generate(self) -> Request:
+        self.request.text = self.console() if self.random.random() < 0.08 else self.statement()
+        self.request.copies = self.size("copies", 1, 60 if self.request.text.startswith("SELECT") else 12)
+        return self.request
+
+
+def generate(seed: int) -> Request:
+    small = Grammar(seed, ())
+    small.generate()
+    places = sorted(small.places)
+    chooser = random.Random(-seed)
+    large = chooser.sample(places, min(len(places), chooser.choice([1, 2, 2, 2])))
+    return Grammar(seed, tuple(large)).generate()
