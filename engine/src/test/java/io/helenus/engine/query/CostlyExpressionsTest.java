@@ -126,24 +126,6 @@ class CostlyExpressionsTest {
     }
 
     @Test
-    void aReadCannotLookUpEveryPairOfTwoLongLists() {
-        client.run("CREATE TABLE ks.pairs (k int, c int, PRIMARY KEY (k, c))");
-        String values =
-                IntStream.range(0, 4_000)
-                        .mapToObj(Integer::toString)
-                        .collect(Collectors.joining(", "));
-
-        List<String> lines =
-                ask(
-                        "SELECT * FROM ks.pairs WHERE k IN (%s) AND c IN (%s)"
-                                .formatted(values, values),
-                        100 * MIB);
-
-        assertThat(lines.getFirst())
-                .startsWith("! 2200 The values of IN select 4000 rows in each of 4000 partitions");
-    }
-
-    @Test
     void aNumberWithMillionsOfDigitsIsRefusedBeforeItIsConverted() {
         List<String> lines =
                 ask("SELECT (varint) %s FROM ks.t".formatted("7".repeat(2_000_000)), 100 * MIB);

@@ -5,25 +5,13 @@ import io.helenus.engine.error.CqlException;
 
 /// The keys that the INs of a WHERE clause mean together: all combinations of their values. A short
 /// statement can mean more of them than any memory holds.
-public final class Combinations {
+final class Combinations {
     /// Of partitions, and of rows or ranges in each.
     static final int MAX = 100_000;
-
-    /// Of one read. Lookups that find nothing never fill a page, so paging does not bound them.
-    private static final long LOOKUPS_MAX = 10_000_000;
 
     private static final int OBJECT_BYTES = 48;
 
     private Combinations() {}
-
-    /// Checks a read of the same rows or ranges in each of several partitions.
-    public static void checkLookups(int partitions, int ranges) {
-        if ((long) partitions * ranges > LOOKUPS_MAX) {
-            throw CqlException.invalid(
-                    "The values of IN select %d rows in each of %d partitions, must be at most %d in all: read them in several statements"
-                            .formatted(ranges, partitions, LOOKUPS_MAX));
-        }
-    }
 
     /// Charges one combination, whose keys have so many bytes.
     static void charge(int bytes) {

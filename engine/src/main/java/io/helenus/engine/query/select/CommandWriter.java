@@ -5,7 +5,6 @@ import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.guardrails.Threshold;
 import io.helenus.engine.index.IndexSearch;
 import io.helenus.engine.placement.ReplicatedTable;
-import io.helenus.engine.query.plan.Combinations;
 import io.helenus.engine.query.plan.IndexChoice;
 import io.helenus.engine.query.plan.IndexCondition;
 import io.helenus.engine.query.plan.PartitionRestrictions.TokenRange;
@@ -101,7 +100,6 @@ final class CommandWriter {
                 workspace.guardrails.threshold(
                         Threshold.PARTITION_KEYS_IN_SELECT, plan.table().name(), keys.size());
             }
-            Combinations.checkLookups(keys.size(), ranges.size());
             firstKey = resumed == null ? 0 : Math.min(resumed.keyIndex, keys.size());
             keys = keys.subList(firstKey, keys.size());
             isEmpty = keys.isEmpty();
