@@ -16,7 +16,11 @@ public final class Workspace {
     public final Slice slice = new Slice();
     public final ByteWriter partitionKey = Charge.writer(256, "a value");
     public final ByteWriter position = Charge.writer(256, "a value");
-    public final ByteWriter value = Charge.writer(1024, "a value");
+
+    /// Not charged: it holds a copy of one value that is accounted for already, and a write of the largest size must fit
+    /// the limit of a small heap.
+    public final ByteWriter value = new ByteWriter(1024);
+
     public final ByteWriter path = Charge.writer(64, "a value");
 
     /// What `path` was made of, if it does not give that back; else empty.
