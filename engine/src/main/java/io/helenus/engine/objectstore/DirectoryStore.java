@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /// An [ObjectStore] in a directory: one file per object, published by an atomic rename after an fsync. Several
-/// processes may use the directory at once.
+/// processes may use the directory at once. [LocationMarker] creates it.
 public final class DirectoryStore implements ObjectStore {
     private static final int COPY_BYTES = 64 << 10;
 
@@ -103,7 +103,7 @@ public final class DirectoryStore implements ObjectStore {
 
     private FileChannel create(Path upload) throws IOException {
         Path uploads = root.resolve(UPLOADS);
-        Files.createDirectories(uploads);
+        createFolder(uploads);
         FileChannel file = FileChannel.open(upload, CREATE_NEW, WRITE);
         if (!swept) {
             swept = true;
@@ -120,6 +120,22 @@ public final class DirectoryStore implements ObjectStore {
         return file;
     }
 
+    /// Never creates the root: a write that races with an unmount or a rename must not leave a directory in its place.
+    private void createFolder(Path folder) throws IOException {
+        Path parent = folder.getParent();
+        if (parent == null || folder.equals(root) || Files.isDirectory(folder)) {
+            return;
+        }
+        createFolder(parent);
+        try {
+            Files.createDirectory(folder);
+        } catch (FileAlreadyExistsException e) {
+            if (Files.isRegularFile(folder)) {
+                throw e;
+            }
+        }
+    }
+
     private static int write(FileChannel file, ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             var _ = file.write(bytes);
@@ -131,7 +147,7 @@ public final class DirectoryStore implements ObjectStore {
         Path folder = target.resolveSibling("");
         for (int attempt = 1; ; attempt++) {
             try {
-                Files.createDirectories(folder);
+                createFolder(folder);
                 if (replace) {
                     Files.move(upload, target, ATOMIC_MOVE);
                 } else if (!link(upload, target)) {

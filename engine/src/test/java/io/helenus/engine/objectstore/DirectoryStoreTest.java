@@ -8,11 +8,27 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DirectoryStoreTest extends ObjectStoreContract {
     @TempDir private Path directory;
+
+    @BeforeEach
+    void createRoot() throws IOException {
+        Files.createDirectory(directory.resolve("store"));
+    }
+
+    @Test
+    void aWriteDoesNotRecreateARootThatWasMovedAway() throws IOException {
+        ObjectStore store = emptyStore();
+        Files.move(directory.resolve("store"), directory.resolve("offline"));
+
+        assertThatThrownBy(() -> store.putIfAbsent("a/b", new byte[1]))
+                .isInstanceOf(ObjectStoreException.class);
+        assertThat(directory.resolve("store")).doesNotExist();
+    }
 
     @Override
     ObjectStore emptyStore() {
@@ -36,6 +52,7 @@ final class DirectoryStoreTest extends ObjectStoreContract {
 
     @Test
     void aLocationThatIsAFileIsAnErrorAndNotAnEmptyStore() throws IOException {
+        Files.delete(directory.resolve("store"));
         Files.createFile(directory.resolve("store"));
 
         assertThatThrownBy(() -> store.list(""))
@@ -48,7 +65,7 @@ final class DirectoryStoreTest extends ObjectStoreContract {
     @Test
     void aDeletionKeepsAFolderThatIsASymbolicLink() throws IOException {
         Files.createSymbolicLink(
-                Files.createDirectory(directory.resolve("store")).resolve("sstables"),
+                directory.resolve("store/sstables"),
                 Files.createDirectory(directory.resolve("larger disk")));
         store.put("sstables/a", bytes(1));
         store.put("sstables/b", bytes(1));

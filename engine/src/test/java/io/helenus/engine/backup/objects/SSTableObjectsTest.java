@@ -24,6 +24,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +41,11 @@ final class SSTableObjectsTest {
     @FunctionalInterface
     private interface Hook {
         void before(String method, String key) throws IOException;
+    }
+
+    @BeforeEach
+    void createStoreRoot() throws IOException {
+        Files.createDirectory(directory.resolve("store"));
     }
 
     private ObjectStore store() {
