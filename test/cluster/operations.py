@@ -39,6 +39,9 @@ USER, PASSWORD = "cassandra", os.urandom(12).hex()
 LOGIN = PlainTextAuthProvider(USER, PASSWORD)
 SETTINGS = ("authenticator=PasswordAuthenticator", "authorizer=CassandraAuthorizer",
             "metadata_member_replace_after=6s", "write_request_timeout=1500ms")
+# An operation that is to be aborted, inspected or killed streams this slowly, so it cannot end first.
+SLOW_BYTES_PER_SECOND = 10_240
+SLOW = "stream_throughput_outbound=%dKiB/s" % (SLOW_BYTES_PER_SECOND // 1024)
 BEGUN = time.monotonic()
 Command = subprocess.Popen[str]
 
@@ -255,16 +258,16 @@ class Run:
         new.launch("replace_address=" + self.nodes[-1].address).exits_with("The cluster has no node")
         new.launch("replace_address=" + dead.address).exits_with("Cannot replace a live node")
         self.lose(dead)
-        new.launch()
+        new.launch("replace_address=" + dead.address, SLOW)
         self.await_operation("replacement")
         new.tool("netstats", prints="Mode: JOINING")
         self.first.tool("abortbootstrap", prints="Aborted")
         new.exits_with("aborted")
         new.launch().exits_with("empty directory")
-        new.wipe().launch("replace_address_first_boot=" + dead.address)
+        new.wipe().launch("replace_address_first_boot=" + dead.address, SLOW)
         self.await_operation("replacement")
         self.first.tool("status", prints="is replacing")
-        new.kill().launch().ready()
+        new.kill().launch("replace_address_first_boot=" + dead.address).ready()
         self.settle()
         self.load.check(new)
         dead.launch().exits_with("was removed")
@@ -276,21 +279,21 @@ class Run:
         assert not self.load.check(new), "requests failed during an undisturbed replacement"
 
         self.lose(new)
-        new.wipe().launch("replace_address=" + new.address)
+        new.wipe().launch("replace_address=" + new.address, SLOW)
         self.await_operation("replacement")
         new.wipe().launch("replace_address=" + new.address).ready()
         self.settle()
         self.load.check(new)
         new.kill().launch().ready()
 
-    def limit_streaming(self, bytes_per_second: int) -> None:
+    def limit_streaming(self, bytes_per_second: int, but: Node | None = None) -> None:
         for node in self.running():
-            node.post("streams/throughput", {"bytes_per_second": bytes_per_second})
+            if node is not but:
+                node.post("streams/throughput", {"bytes_per_second": bytes_per_second})
 
     def move(self) -> None:
         self.first.tool("move", "5", code=1, prints="more than one token")
-        # The move must still be streaming when it is aborted, and when its node is killed.
-        self.limit_streaming(10_000)
+        self.limit_streaming(SLOW_BYTES_PER_SECOND)
         command = self.mover.begin("move", "--", "-4611686018427387904")
         self.await_operation("move")
         self.mover.tool("decommission", code=1, prints="is moving")
@@ -342,6 +345,7 @@ class Run:
               lambda: len(self.members()) == 3 and new.address not in self.members())
         new.launch().ready()
         self.settle()
+        self.limit_streaming(SLOW_BYTES_PER_SECOND)
         command = new.begin("decommission")
         self.await_operation("decommission")
         self.first.tool("abortdecommission")
@@ -349,6 +353,7 @@ class Run:
         command = new.begin("decommission")
         self.await_operation("decommission")
         new.kill().launch().ready()
+        self.limit_streaming(0, but=new)
         finish(command, 1)
         self.await_operation()
         new.kill()
@@ -357,6 +362,7 @@ class Run:
 
     def remove(self) -> None:
         host_id = self.lose(self.grow())
+        self.limit_streaming(SLOW_BYTES_PER_SECOND)
         command = self.mover.begin("removenode", host_id)
         self.await_operation("removal")
         self.first.tool("removenode", "abort", host_id)
@@ -365,6 +371,7 @@ class Run:
         self.await_operation("removal")
         self.first.tool("removenode", "status", prints="Removing node " + host_id)
         self.mover.kill().launch().ready()
+        self.limit_streaming(0)
         finish(command, 1)
         self.settle()
         self.first.tool("removenode", "status", prints="No token removals in process")

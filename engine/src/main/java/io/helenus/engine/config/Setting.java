@@ -347,7 +347,7 @@ record Setting<T>(String name, ValueKind<T> kind, Function<SettingValues, T> byD
     static final Setting<Long> STREAM_THROUGHPUT_OUTBOUND =
             of(
                     "stream_throughput_outbound",
-                    ValueKind.rates(0, 1_000_000L * MIB, MIB),
+                    ValueKind.rates(0, 1_000_000L * MIB, KIB),
                     _ -> 24 * MIB);
     static final Setting<Boolean> AUTO_REPAIR_ENABLED =
             of("auto_repair_enabled", ValueKind.booleans(), _ -> true);
