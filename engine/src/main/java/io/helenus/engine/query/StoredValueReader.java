@@ -1,5 +1,6 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
@@ -21,6 +22,7 @@ public final class StoredValueReader implements StoredValues {
     private final ReplicatedTable table;
     private final ReadCommand command = new ReadCommand();
     private final long nowSeconds;
+    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
 
     public StoredValueReader(
             Function<ReadCommand, RowAccess> reads, ReplicatedTable table, long nowSeconds) {
@@ -32,12 +34,11 @@ public final class StoredValueReader implements StoredValues {
     @Override
     public List<Element> elements(ByteWriter partition, ByteWriter position, ColumnSchema column) {
         List<Element> elements = new ArrayList<>();
-        RowReader reader = new RowReader();
+
         read(
                 partition,
                 position,
                 column,
-                reader,
                 () -> {
                     byte[] array = reader.elementArray();
                     int first = reader.firstElement(0);
@@ -57,12 +58,11 @@ public final class StoredValueReader implements StoredValues {
     @Override
     public byte @Nullable [] value(ByteWriter partition, ByteWriter position, ColumnSchema column) {
         List<byte[]> found = new ArrayList<>(1);
-        RowReader reader = new RowReader();
+
         read(
                 partition,
                 position,
                 column,
-                reader,
                 () -> {
                     if (reader.cellLength(0) >= 0) {
                         found.add(
@@ -79,11 +79,7 @@ public final class StoredValueReader implements StoredValues {
     ///
     /// @param take looks at the reader if the row is there
     private void read(
-            ByteWriter partition,
-            ByteWriter position,
-            ColumnSchema column,
-            RowReader reader,
-            Runnable take) {
+            ByteWriter partition, ByteWriter position, ColumnSchema column, Runnable take) {
         int[] slots = new int[column.id() + 1];
         Arrays.fill(slots, RowReader.UNWANTED);
         slots[column.id()] = 0;

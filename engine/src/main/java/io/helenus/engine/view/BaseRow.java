@@ -28,6 +28,9 @@ public final class BaseRow {
     public byte @Nullable [] entry; // of the row itself; null if it has only elements
     public final List<Element> elements = new ArrayList<>(0);
 
+    /// The suffix of the first stored element that was not read; null if there is none.
+    byte @Nullable [] nextElement;
+
     /// Of a range that the row is in.
     public Deletion deletion = Deletion.NONE;
 
@@ -36,7 +39,19 @@ public final class BaseRow {
         this.position = position;
     }
 
-    /// About right.
+    /// Whether more elements are stored than the reader's limit let it read.
+    public boolean isPartial() {
+        return nextElement != null;
+    }
+
+    /// The position that follows this row and its elements.
+    byte[] end() {
+        byte[] after = position.clone();
+        after[after.length - 1]++;
+        return after;
+    }
+
+    /// Approximate size of the entry and the elements.
     int bytes() {
         byte[] known = entry;
         int bytes = position.length + (known == null ? 0 : known.length);

@@ -10,8 +10,16 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Reads rows of a base table as they are stored: deletions, too. Reused; one thread.
+/// Reads rows of a base table as they are stored, tombstones included. A collection can be larger than the heap, so
+/// the elements of a row are read up to a limit ([BaseRow#isPartial]), and the scan ends there. Reused; one thread.
 public final class BaseRows {
+    private static final int DEFAULT_LIMIT_BYTES = 256 << 10;
+
+    /// Heap that an element takes beyond its suffix and value.
+    private static final int ELEMENT_OVERHEAD_BYTES = 64;
+
+    static final byte[] FIRST_ELEMENT = {};
+
     /// Takes rows in order; those of a partition come after each other.
     public interface Taker {
         /// @param partition token, length and key
@@ -23,7 +31,17 @@ public final class BaseRows {
     private final ByteWriter start = new ByteWriter(128);
     private final ByteWriter end = new ByteWriter(128);
     private final ElementView element = new ElementView();
+    private final long limitBytes;
     private byte @Nullable [] next;
+
+    BaseRows() {
+        this(DEFAULT_LIMIT_BYTES);
+    }
+
+    /// @param limitBytes of heap for the elements of one row
+    public BaseRows(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
 
     /// One row without elements.
     ///
@@ -39,17 +57,19 @@ public final class BaseRows {
         return row;
     }
 
-    /// One row with its elements.
-    BaseRow readAll(ReadView view, byte[] partition, byte[] position, ReadMode mode) {
-        byte[] after = position.clone();
-        after[after.length - 1]++;
+    /// One row with its elements, up to the limit.
+    ///
+    /// @param from suffix of the first element. Only [#FIRST_ELEMENT] yields the row's entry, and leaves out all elements that the
+    ///     deletion of the row or column shadows
+    BaseRow readElements(
+            ReadView view, byte[] partition, byte[] position, byte[] from, ReadMode mode) {
         BaseRow[] found = {new BaseRow(position)};
         Deletion left =
                 read(
                         view,
                         partition,
-                        position,
-                        after,
+                        concat(position, from),
+                        found[0].end(),
                         mode,
                         (_, row) -> {
                             found[0] = row;
@@ -80,7 +100,7 @@ public final class BaseRows {
         }
     }
 
-    /// Key of the row that the last taker did not take; null if it took all.
+    /// Key of the first row or element that the last taker did not get; null if it got all.
     byte @Nullable [] next() {
         return next;
     }
@@ -91,6 +111,7 @@ public final class BaseRows {
     public Deletion read(RowCursor cursor, Taker taker) {
         byte[] partition = {};
         BaseRow row = null;
+        long elementBytes = 0;
         next = null;
         for (RowCursor.Kind kind = cursor.next();
                 kind != RowCursor.Kind.END;
@@ -109,36 +130,44 @@ public final class BaseRows {
             boolean isSame = isIn(row, partition, key, at, prefix, length);
             if (!isSame || row == null) {
                 if (row != null && !taker.row(partition, row)) {
-                    next = key(partition, row);
+                    next = concat(partition, row.position);
                     return Deletion.NONE;
                 }
                 partition = Arrays.copyOfRange(key, at, at + prefix);
                 row = new BaseRow(Arrays.copyOfRange(key, at + prefix, at + prefix + length));
+                elementBytes = 0;
             }
             row.deletion = row.deletion.or(cursor.beforeTimestamp(), cursor.beforeDeletionTime());
-            byte[] value =
-                    Arrays.copyOfRange(
-                            cursor.valueArray(),
-                            cursor.valueOffset(),
-                            cursor.valueOffset() + cursor.valueLength());
             if (kind == RowCursor.Kind.ROW) {
-                row.entry = value;
-            } else {
-                int from = at + prefix + length;
-                row.elements.add(
-                        new BaseRow.Element(Arrays.copyOfRange(key, from, from + suffix), value));
+                row.entry = value(cursor);
+                continue;
             }
+            int from = at + prefix + length;
+            byte[] path = Arrays.copyOfRange(key, from, from + suffix);
+            if (elementBytes >= limitBytes) {
+                row.nextElement = path;
+                byte[] rowKey = concat(partition, row.position);
+                next = taker.row(partition, row) ? concat(rowKey, path) : rowKey;
+                return Deletion.NONE;
+            }
+            elementBytes += suffix + cursor.valueLength() + ELEMENT_OVERHEAD_BYTES;
+            row.elements.add(new BaseRow.Element(path, value(cursor)));
         }
         if (row != null && !taker.row(partition, row)) {
-            next = key(partition, row);
+            next = concat(partition, row.position);
         }
         return Deletion.NONE.or(cursor.beforeTimestamp(), cursor.beforeDeletionTime());
     }
 
-    private static byte[] key(byte[] partition, BaseRow row) {
-        byte[] key = Arrays.copyOf(partition, partition.length + row.position.length);
-        System.arraycopy(row.position, 0, key, partition.length, row.position.length);
-        return key;
+    private static byte[] value(RowCursor cursor) {
+        int from = cursor.valueOffset();
+        return Arrays.copyOfRange(cursor.valueArray(), from, from + cursor.valueLength());
+    }
+
+    private static byte[] concat(byte[] first, byte[] second) {
+        byte[] both = Arrays.copyOf(first, first.length + second.length);
+        System.arraycopy(second, 0, both, first.length, second.length);
+        return both;
     }
 
     private int suffix(RowCursor cursor) {

@@ -5,6 +5,8 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Collects what views have to be told of rows that their table has, as if all of them came now. Of one thread.
 final class ExistingRows implements BaseRows.Taker {
@@ -25,7 +27,10 @@ final class ExistingRows implements BaseRows.Taker {
     private int rows;
     private int bytes;
 
-    /// @param from key of the first row, or what it begins with
+    /// The row that the previous step ended in, without its entry.
+    private @Nullable BaseRow continued;
+
+    /// @param from key of the first row or element, or a prefix of it
     ExistingRows(
             BaseKey key, List<ViewRows> views, byte[] from, long schemaEpoch, long nowSeconds) {
         this.from = from;
@@ -45,19 +50,24 @@ final class ExistingRows implements BaseRows.Taker {
             endPartition();
             partition = of;
             key.atPartition(of);
-            partitions += isBegun(of) ? 0 : 1;
+            partitions += isBegun(0, of) ? 0 : 1;
         }
-        for (ViewRows view : views) {
-            view.add(row, nowSeconds, out);
+        if (isBegun(0, of) && isBegun(of.length, row.position)) {
+            continued = row;
+        } else {
+            views.forEach(view -> view.add(row, nowSeconds, out));
         }
         rows++;
         bytes += row.bytes();
         return true;
     }
 
-    /// Whether the step before had rows of the partition, too.
-    private boolean isBegun(byte[] of) {
-        return from.length > of.length && Arrays.equals(from, 0, of.length, of, 0, of.length);
+    /// Whether the previous step ended inside this partition or row.
+    ///
+    /// @param at where its part of the key starts
+    private boolean isBegun(int at, byte[] part) {
+        int end = at + part.length;
+        return from.length > end && Arrays.equals(from, at, end, part, 0, part.length);
     }
 
     private void endPartition() {
@@ -68,8 +78,17 @@ final class ExistingRows implements BaseRows.Taker {
         }
     }
 
-    List<AttachedViews.Write> writes() {
+    /// @param entries reads a row without its elements, by partition and position
+    List<AttachedViews.Write> writes(BiFunction<byte[], byte[], BaseRow> entries) {
         endPartition();
+        BaseRow row = continued;
+        if (row != null) {
+            partition = Arrays.copyOf(from, RowKeys.partitionLength(from, 0));
+            key.atPartition(partition);
+            row.entry = entries.apply(partition, row.position).entry;
+            views.forEach(view -> view.addElements(row, out));
+            endPartition();
+        }
         partition = new byte[0];
         return writes;
     }

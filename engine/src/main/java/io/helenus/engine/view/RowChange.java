@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A write to one base row, reconciled with the stored row once for all views of the table.
@@ -31,13 +32,23 @@ record RowChange(
     }
 
     /// Whether the stored row already contains the whole write.
-    boolean isRedundant() {
+    ///
+    /// @param elements reads the stored elements from a suffix
+    boolean isRedundant(Function<byte[], BaseRow> elements) {
         if (!deletion.equals(old.deletion) || !Arrays.equals(after, old.entry)) {
             return false;
         }
-        Set<StoredElement> stored = new HashSet<>();
-        old.elements.forEach(each -> stored.add(new StoredElement(each)));
-        return change.elements.stream().map(StoredElement::new).allMatch(stored::contains);
+        Set<StoredElement> missing = new HashSet<>();
+        change.elements.forEach(each -> missing.add(new StoredElement(each)));
+        BaseRow stored = old;
+        while (true) {
+            stored.elements.forEach(each -> missing.remove(new StoredElement(each)));
+            byte[] next = stored.nextElement;
+            if (missing.isEmpty() || next == null) {
+                return missing.isEmpty();
+            }
+            stored = elements.apply(next);
+        }
     }
 
     private record StoredElement(ByteBuffer suffix, ByteBuffer value) {

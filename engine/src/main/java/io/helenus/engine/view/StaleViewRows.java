@@ -63,12 +63,12 @@ final class StaleViewRows {
             return null;
         }
         if (role == ReplicaRole.ONLY) {
-            return new Found(read(view, mapping, key), Long.MAX_VALUE);
+            return new Found(read(view, mapping, key, BaseRows.FIRST_ELEMENT), Long.MAX_VALUE);
         }
         if (!hasOldData.computeIfAbsent(mapping.id(), _ -> hasOldSSTable(view))) {
             return null;
         }
-        BaseRow row = read(view, mapping, key);
+        BaseRow row = read(view, mapping, key, BaseRows.FIRST_ELEMENT);
         return hasLeftLongAgo(row, mapping) ? new Found(row, purgeMicros) : null;
     }
 
@@ -82,10 +82,18 @@ final class StaleViewRows {
         return false;
     }
 
-    private BaseRow read(TableStore view, ViewMapping mapping, ViewKey key) {
+    /// Continues [#find] at an element.
+    ///
+    /// @param newestTimestamp that it returned
+    @Nullable Found resume(ViewMapping mapping, ViewKey key, byte[] from, long newestTimestamp) {
+        TableStore view = storage.table(mapping.id());
+        return view == null ? null : new Found(read(view, mapping, key, from), newestTimestamp);
+    }
+
+    private BaseRow read(TableStore view, ViewMapping mapping, ViewKey key, byte[] from) {
         try (ReadView all = view.read(context)) {
             return mapping.hasElements()
-                    ? reader.readAll(all, key.partition(), key.position(), mode)
+                    ? reader.readElements(all, key.partition(), key.position(), from, mode)
                     : reader.read(all, key.partition(), key.position(), mode);
         }
     }

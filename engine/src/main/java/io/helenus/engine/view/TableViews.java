@@ -68,11 +68,15 @@ public final class TableViews implements AttachedViews {
                         from,
                         schemaEpoch,
                         nowSeconds);
-        try (ReadView view = table.read(context);
-                RowCursor cursor =
-                        view.cursor(from, 0, from.length, null, 0, 0, false, ReadMode.SCAN)) {
-            var _ = reader.read(cursor, rows);
+        try (ReadView view = table.read(context)) {
+            try (RowCursor cursor =
+                    view.cursor(from, 0, from.length, null, 0, 0, false, ReadMode.SCAN)) {
+                var _ = reader.read(cursor, rows);
+            }
+            List<Write> writes =
+                    rows.writes((partition, position) ->
+                            reader.read(view, partition, position, ReadMode.FILL));
+            return new Existing(writes, rows.partitions(), reader.next());
         }
-        return new Existing(rows.writes(), rows.partitions(), reader.next());
     }
 }

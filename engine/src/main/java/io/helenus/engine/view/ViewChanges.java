@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,7 @@ final class ViewChanges implements AttachedViews.Changes {
     private List<BaseRow> taken = List.of();
     private int nextRow;
     private int nextView;
+    private ViewRows.@Nullable Move move; // of that row in that view
 
     // Totals of the current part.
     private int rows;
@@ -163,13 +165,13 @@ final class ViewChanges implements AttachedViews.Changes {
     private long follow(
             PartitionChange change, Source source, List<ViewRows> views, ViewWrites out) {
         Map<BaseRow, BaseRow> before = Map.of();
-        byte[] from = position;
-        if (nextRow == taken.size() && from != null) {
+        byte[] start = position;
+        if (nextRow == taken.size() && start != null) {
             if (change.ranges().isEmpty()) {
                 position = null;
             } else {
                 before = new HashMap<>();
-                position = readRanges(change, from, source, before);
+                position = readRanges(change, start, source, before);
             }
             taken = change.take(position);
             nextRow = 0;
@@ -183,20 +185,31 @@ final class ViewChanges implements AttachedViews.Changes {
             if (stored == null) {
                 stored = read(change.partition, row.position, source);
             }
-            follow(RowChange.of(stored, row, reconciler), views, out);
+            follow(
+                    RowChange.of(stored, row, reconciler),
+                    from -> readElements(change.partition, row.position, from, source),
+                    views,
+                    out);
         }
         return oldest;
     }
 
-    private void follow(RowChange write, List<ViewRows> views, ViewWrites out) {
-        boolean isSkipped = skipsRedundantRows && write.isRedundant();
+    private void follow(
+            RowChange write,
+            Function<byte[], BaseRow> elements,
+            List<ViewRows> views,
+            ViewWrites out) {
+        boolean isSkipped = skipsRedundantRows && write.isRedundant(elements);
         while (nextView < views.size() && hasRoom(out)) {
-            ViewRows view = views.get(nextView++);
-            if (isSkipped) {
+            ViewRows view = views.get(nextView);
+            if (move != null) {
+                move = view.resume(move, write, elements.apply(move.from()), nowSeconds, out);
+            } else if (isSkipped) {
                 view.removeSuperseded(write, nowSeconds, out);
             } else {
-                view.change(write, nowSeconds, out);
+                move = view.change(write, nowSeconds, out);
             }
+            nextView += move == null ? 1 : 0;
         }
         if (nextView == views.size()) {
             nextView = 0;
@@ -207,12 +220,27 @@ final class ViewChanges implements AttachedViews.Changes {
     private BaseRow read(byte[] prefix, byte[] rowPosition, Source source) {
         BaseRow stored =
                 base.hasMultiCell()
-                        ? source.reader().readAll(source.view(), prefix, rowPosition, source.mode())
+                        ? source.reader()
+                                .readElements(
+                                        source.view(),
+                                        prefix,
+                                        rowPosition,
+                                        BaseRows.FIRST_ELEMENT,
+                                        source.mode())
                         : source.reader().read(source.view(), prefix, rowPosition, source.mode());
         if (source.mode() == ReadMode.CACHED && isLarge(stored.bytes())) {
             throw BlockNotCachedException.INSTANCE; // too much work for an event loop
         }
         return stored;
+    }
+
+    private static BaseRow readElements(
+            byte[] prefix, byte[] rowPosition, byte[] from, Source source) {
+        if (source.mode() == ReadMode.CACHED) {
+            throw BlockNotCachedException.INSTANCE; // too much work for an event loop
+        }
+        return source.reader()
+                .readElements(source.view(), prefix, rowPosition, from, source.mode());
     }
 
     /// Reads the rows that are deleted by ranges, as many as the part has room for.
@@ -225,6 +253,7 @@ final class ViewChanges implements AttachedViews.Changes {
         ranges.sort((one, other) -> Arrays.compareUnsigned(one.start(), other.start()));
         BaseRows reader = source.reader();
         byte[] reached = from;
+        BaseRow[] last = {new BaseRow(from)};
         for (PartitionChange.Range range : ranges) {
             if (Arrays.compareUnsigned(range.end(), reached) <= 0) {
                 continue;
@@ -243,12 +272,15 @@ final class ViewChanges implements AttachedViews.Changes {
                                     return false;
                                 }
                                 before.put(change.row(row.position), row);
+                                last[0] = row;
                                 rows++;
                                 bytes += row.bytes();
                                 return true;
                             });
             byte[] next = reader.next();
-            if (next != null) {
+            if (last[0].isPartial()) {
+                return last[0].end();
+            } else if (next != null) {
                 return Arrays.copyOfRange(next, change.partition.length, next.length);
             }
             reached = range.end();

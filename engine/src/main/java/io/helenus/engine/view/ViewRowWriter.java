@@ -244,14 +244,9 @@ final class ViewRowWriter {
 
     /// Deletes what the row has kept from an earlier time that it was there, and the base row no longer has. The base table
     /// may have forgotten since that it was deleted.
-    void clean(
-            StaleViewRows.Found stale,
-            byte @Nullable [] entry,
-            List<Element> before,
-            List<Element> changed,
-            int nowSeconds) {
-        BaseRow left = stale.row();
-        if (left.entry == null && left.elements.isEmpty()) {
+    void cleanCells(StaleViewRows.Found stale, byte @Nullable [] entry, int nowSeconds) {
+        byte[] old = stale.row().entry;
+        if (old == null) {
             return;
         }
         BitSet has = new BitSet();
@@ -261,31 +256,41 @@ final class ViewRowWriter {
                 has.set(row.cell().columnId());
             }
         }
-        byte[] old = left.entry;
-        if (old != null) {
-            row.wrap(old, 0, old.length);
-            writer.beginRow(value.clear(), row.timestamp());
-            while (row.nextCell()) {
-                CellView cell = row.cell();
-                boolean isOwn = !ViewMapping.isHidden(cell.columnId());
-                if (isOwn && isStale(cell, stale) && !has.get(cell.columnId())) {
-                    writer.tombstone(cell.columnId(), cell.timestamp(), nowSeconds);
-                }
+
+        row.wrap(old, 0, old.length);
+        writer.beginRow(value.clear(), row.timestamp());
+        while (row.nextCell()) {
+            CellView cell = row.cell();
+            boolean isOwn = !ViewMapping.isHidden(cell.columnId());
+            if (isOwn && isStale(cell, stale.newestTimestamp()) && !has.get(cell.columnId())) {
+                writer.tombstone(cell.columnId(), cell.timestamp(), nowSeconds);
             }
-            if (writer.count() > 0) {
-                writer.end();
-                add();
-            }
+        }
+        if (writer.count() > 0) {
+            writer.end();
+            add();
+        }
+    }
+
+    /// Like [#cleanCells], for some of the view row's elements.
+    ///
+    /// @param before the stored base elements in the same range of paths
+    void cleanElements(
+            List<Element> left,
+            long newestTimestamp,
+            List<Element> before,
+            List<Element> changed,
+            int nowSeconds) {
+        if (left.isEmpty()) {
+            return;
         }
         Set<ByteBuffer> known = new HashSet<>();
-        if (!left.elements.isEmpty()) {
-            before.forEach(each -> known.add(ByteBuffer.wrap(each.suffix())));
-            changed.forEach(each -> known.add(ByteBuffer.wrap(each.suffix())));
-        }
-        for (Element each : left.elements) {
+        before.forEach(each -> known.add(ByteBuffer.wrap(each.suffix())));
+        changed.forEach(each -> known.add(ByteBuffer.wrap(each.suffix())));
+        for (Element each : left) {
             element.wrap(each.value(), 0, each.value().length);
             if (!element.isColumnDeletion()
-                    && isStale(element.cell(), stale)
+                    && isStale(element.cell(), newestTimestamp)
                     && !known.contains(ByteBuffer.wrap(each.suffix()))) {
                 position.clear().writeBytes(key.position()).writeBytes(each.suffix());
                 RowWriter.elementTombstone(
@@ -298,7 +303,7 @@ final class ViewRowWriter {
         }
     }
 
-    private static boolean isStale(CellView cell, StaleViewRows.Found stale) {
-        return !cell.isTombstone() && cell.timestamp() <= stale.newestTimestamp();
+    private static boolean isStale(CellView cell, long newestTimestamp) {
+        return !cell.isTombstone() && cell.timestamp() <= newestTimestamp;
     }
 }

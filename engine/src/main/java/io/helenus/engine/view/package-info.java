@@ -35,6 +35,9 @@
 /// The one exception deletes cells that a returning row no longer has. It depends on what this replica has seen, so
 /// `StaleViewRows` restricts it to cells that are provably deleted.
 ///
+/// A collection may be larger than the heap. `BaseRows` reads its elements in chunks, and a move or a build copies one chunk
+/// at a time.
+///
 /// A view's `WHERE` clause filters on the base table's key, so a row either always or never matches it.
 @NullMarked
 package io.helenus.engine.view;

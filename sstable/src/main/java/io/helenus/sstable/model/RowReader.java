@@ -27,6 +27,16 @@ public final class RowReader {
 
     private static final byte[] NOTHING = new byte[0];
 
+    /// An element's share of the arrays that describe it.
+    private static final int ELEMENT_OVERHEAD_BYTES = 48;
+
+    private final ByteWriter.GrowthListener elementGrowth;
+
+    /// Of the wanted elements of the current row, and the most that the listener has allowed for a row.
+    private long elementBytes;
+
+    private long allowedElementBytes = 16 << 10;
+
     private @Nullable RowCursor cursor;
     private boolean reversed;
     private boolean multiCell;
@@ -83,6 +93,21 @@ public final class RowReader {
 
     private int[] deletedColumn = new int[4];
     private long[] columnDeletedTo = new long[4];
+
+    public RowReader() {
+        this(_ -> {});
+    }
+
+    /// @param elementGrowth is called before a row's elements take more memory than those of any earlier row. It is told
+    ///     twice their size, because buffers grow by doubling
+    public RowReader(ByteWriter.GrowthListener elementGrowth) {
+        this.elementGrowth = elementGrowth;
+    }
+
+    /// The memory that the largest row so far has left allocated, roughly.
+    public long retainedBytes() {
+        return Math.max(arena.array().length, allowedElementBytes);
+    }
 
     /// Of the rows that come after the next `open`, those are there that have a column with the value [#HERE], and no
     /// others.
@@ -228,6 +253,7 @@ public final class RowReader {
         live = false;
         decided = false;
         elements = 0;
+        elementBytes = 0;
         deletedColumns = 0;
         rowTombstones = 0;
         rowBytes = 0;
@@ -362,6 +388,11 @@ public final class RowReader {
             countDead(cell, slot(columnId));
             return;
         }
+        if (slot(columnId) == UNWANTED) {
+            noteUnwanted(columnId, cell.timestamp);
+            return;
+        }
+        reserve(element.suffixLength() + from.valueLength() + ELEMENT_OVERHEAD_BYTES);
         growElements();
         int at = elements++;
         // Until the row is complete, the column's id stands here: its deletion may still come.
@@ -380,6 +411,26 @@ public final class RowReader {
         elementTimestamp[at] = cell.timestamp;
         elementTtl[at] = cell.ttl;
         elementExpiry[at] = cell.time;
+    }
+
+    /// Whether a column keeps the row alive depends only on its newest element, so one stands for all.
+    private void noteUnwanted(int columnId, long timestamp) {
+        if (elements > 0 && elementSlot[elements - 1] == columnId) {
+            elementTimestamp[elements - 1] = Math.max(elementTimestamp[elements - 1], timestamp);
+            return;
+        }
+        growElements();
+        elementSlot[elements] = columnId;
+        elementTimestamp[elements++] = timestamp;
+    }
+
+    private void reserve(int bytes) {
+        elementBytes += bytes;
+        if (elementBytes > allowedElementBytes) {
+            int more = (int) Math.max(elementBytes - allowedElementBytes, 16 << 10);
+            elementGrowth.beforeGrowth(2 * more);
+            allowedElementBytes += more;
+        }
     }
 
     private void noteColumnDeletion(int columnId, long timestamp) {

@@ -9,6 +9,7 @@ import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
 import io.helenus.test.node.Keyspaces;
 import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.ServerProgram;
+import io.helenus.test.node.Waiting;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Set;
@@ -56,6 +57,42 @@ final class ViewMemoryTest {
                 assertThat(elements(session, "by_g" + i)).isEqualTo(CELLS);
             }
             requireLongKeyWithManyElements(session);
+        }
+    }
+
+    @Test
+    void aRowWhoseCollectionIsLargerThanTheHeapIsBuiltMovedAndDeleted() throws Exception {
+        try (ServerProgram server =
+                        ServerProgram.startAlone(directory, "write_request_timeout=120s");
+                CqlSession session = PatientDriver.open(server.client())) {
+            session.execute(Keyspaces.create("ks"));
+            session.execute("CREATE TABLE ks.base (k int PRIMARY KEY, g int, m map<int, blob>)");
+            for (int i = 0; i < 300; i++) {
+                session.execute(
+                        "UPDATE ks.base SET g = 1, m[?] = ? WHERE k = 1",
+                        i,
+                        ByteBuffer.allocate(1_000_000));
+            }
+            createView(session, "base", "by_g");
+            Waiting.until(
+                    "the view is built",
+                    () ->
+                            session.execute("SELECT view_name FROM system.built_views").one()
+                                            == null
+                                    ? "it is not"
+                                    : null);
+
+            session.execute("UPDATE ks.base SET m[-1] = 0x00 WHERE k = 1");
+            session.execute("UPDATE ks.base SET g = 2 WHERE k = 1");
+            session.execute("UPDATE ks.base SET g = 1 WHERE k = 1");
+
+            assertThat(session.execute("SELECT g FROM ks.by_g").map(row -> row.getInt(0)))
+                    .containsExactly(1);
+            assertThatThrownBy(() -> session.execute("SELECT collection_count(m) FROM ks.base"))
+                    .isInstanceOf(InvalidQueryException.class)
+                    .hasMessageContainingAll("the collections of a row", "max_request_memory");
+            session.execute("DELETE FROM ks.base WHERE k = 1");
+            assertThat(session.execute("SELECT g FROM ks.by_g")).isEmpty();
         }
     }
 

@@ -2,6 +2,7 @@ package io.helenus.engine.query.explain;
 
 import static io.helenus.engine.query.explain.Explanation.count;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.coordinator.read.ReadProfile;
 import io.helenus.engine.error.CqlException;
@@ -41,7 +42,7 @@ public final class ReadAnalysis {
     private final ReadExecutor reads;
     private final long nowSeconds;
     private final Explanation out;
-    private final RowReader reader = new RowReader();
+    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
     private final ReadProfile profile = new ReadProfile(this::countRows);
     private final ReadProfile.Replica local = new ReadProfile.Replica();
     private int localPages;

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.read.WatchedCursor;
 import io.helenus.engine.query.selector.FetchedColumns;
@@ -26,7 +27,7 @@ public final class ExistingRows {
     private final TableSchema table;
     private final FetchedColumns fetched;
     private final StoredRow row;
-    private final RowReader reader = new RowReader();
+    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
     private final Slice slice = new Slice();
     private final long nowSeconds;
     private final SortedMap<byte[], byte[] @Nullable []> rows =

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
@@ -28,7 +29,7 @@ final class SiblingCursor implements RowCursor {
     private final Evaluation evaluation;
     private final ReadTally tally;
     private final Predicate<RowValues> filter;
-    private final RowReader versions = new RowReader();
+    private final RowReader versions = new RowReader(Charge.growthOf("the collections of a row"));
     private final StoredRow version;
     private final RowWriter writer = new RowWriter();
 

@@ -6,6 +6,7 @@ import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.HiddenCells;
@@ -36,6 +37,10 @@ import org.jspecify.annotations.Nullable;
 public final class ViewCheck {
     private static final int MICROS = 1_000_000;
     private static final int TOLD_MAX = 100;
+
+    /// A comparison holds about ten copies of a row's elements.
+    private static final long ELEMENT_BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
+
     private static final int SUSPECTS_MAX = 1_000;
 
     /// How often rows are looked at again before they count as different.
@@ -78,7 +83,7 @@ public final class ViewCheck {
     private final BaseKey viewKey;
     private final ViewRows rows;
     private final int decider;
-    private final BaseRows reader = new BaseRows();
+
     private final ReadCommand rowCommand = new ReadCommand();
     private final List<Suspect> suspects = new ArrayList<>();
     private final List<Difference> told = new ArrayList<>();
@@ -172,8 +177,26 @@ public final class ViewCheck {
         var _ = command.scan(table, null, Long.MIN_VALUE, Long.MAX_VALUE);
         try (RowAccess access = reads.open(command, level, true);
                 RowCursor cursor = access.scan()) {
-            var _ = reader.read(cursor, taker);
+            var _ = readWholeRows(cursor, taker);
         }
+    }
+
+    private Deletion readWholeRows(RowCursor cursor, BaseRows.Taker taker) {
+        return new BaseRows(ELEMENT_BYTES_MAX)
+                .read(
+                        cursor,
+                        (partition, row) -> {
+                            if (row.isPartial()) {
+                                throw CqlException.invalid(
+                                        "The collections of a row with token %d in %s or %s take more than %d bytes, the limit is a sixteenth of the heap"
+                                                .formatted(
+                                                        RowKeys.token(partition, 0),
+                                                        base,
+                                                        view,
+                                                        ELEMENT_BYTES_MAX));
+                            }
+                            return taker.row(partition, row);
+                        });
     }
 
     private BaseRow read(ReadExecutor reads, ReplicatedTable table, ViewKey key) {
@@ -185,13 +208,12 @@ public final class ViewCheck {
         try (RowAccess access = reads.open(rowCommand, level, true);
                 RowCursor cursor = access.range(0, 0)) {
             Deletion left =
-                    new BaseRows()
-                            .read(
-                                    cursor,
-                                    (_, row) -> {
-                                        found[0] = row;
-                                        return true;
-                                    });
+                    readWholeRows(
+                            cursor,
+                            (_, row) -> {
+                                found[0] = row;
+                                return true;
+                            });
             found[0].deletion = found[0].deletion.or(left);
         }
         return found[0];
