@@ -200,6 +200,43 @@ class ClusterQueryTest {
         assertThat(client.query(ofProduct).lines()).containsExactly("c int", ": 19999");
     }
 
+    /// 400 million combinations, which are too many to look up one by one.
+    @ParameterizedTest
+    @MethodSource("layouts")
+    void twoLongInListsCostOnlyTheStoredRows(Layout layout) {
+        LocalNode client = new AlteredNode(cluster, layout).client();
+        client.run(
+                "CREATE TABLE t (k int, c int, s set<int>, PRIMARY KEY (k, c))",
+                "UPDATE t SET s = {1, 2} WHERE k IN (7, 19999) AND c IN (-1, 0, 1, 3, 4, 6, 7, 39998, 39999)",
+                "DELETE FROM t WHERE k = 7 AND c > 3 AND c < 6");
+        String even =
+                IntStream.range(0, 20_000)
+                        .mapToObj(i -> String.valueOf(2 * i))
+                        .collect(Collectors.joining(", "));
+        String select =
+                "SELECT k, c FROM t WHERE k IN (%s) AND c IN (%s)".formatted(numbers(20_000), even);
+
+        assertThat(client.query(select).lines())
+                .containsExactly(
+                        "k int, c int",
+                        ": 7, 0",
+                        ": 7, 6",
+                        ": 7, 39998",
+                        ": 19999, 0",
+                        ": 19999, 4",
+                        ": 19999, 6",
+                        ": 19999, 39998");
+        assertThat(client.query(select + " ORDER BY c DESC PER PARTITION LIMIT 3").lines())
+                .containsExactlyInAnyOrder(
+                        "k int, c int",
+                        ": 7, 0",
+                        ": 7, 6",
+                        ": 7, 39998",
+                        ": 19999, 4",
+                        ": 19999, 6",
+                        ": 19999, 39998");
+    }
+
     private static String numbers(int count) {
         return IntStream.range(0, count)
                 .mapToObj(Integer::toString)

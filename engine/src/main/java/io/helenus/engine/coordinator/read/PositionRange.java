@@ -29,6 +29,27 @@ public final class PositionRange {
         return new PositionRange(position, end);
     }
 
+    /// Searches ascending ranges that do not overlap for a position.
+    ///
+    /// @return the index of the range that contains it, or else `-(index of the next range) - 1`
+    public static int search(List<PositionRange> ranges, byte[] array, int from, int to) {
+        int low = 0;
+        int high = ranges.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            PositionRange range = ranges.get(middle);
+            if (Arrays.compareUnsigned(array, from, to, range.start, 0, range.start.length) < 0) {
+                high = middle - 1;
+            } else if (Arrays.compareUnsigned(array, from, to, range.end, 0, range.end.length)
+                    >= 0) {
+                low = middle + 1;
+            } else {
+                return middle;
+            }
+        }
+        return -low - 1;
+    }
+
     /// The same positions as ascending ranges that do not overlap.
     public static List<PositionRange> union(List<PositionRange> ranges) {
         List<PositionRange> sorted = new ArrayList<>(ranges);

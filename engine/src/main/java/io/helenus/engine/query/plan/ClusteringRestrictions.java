@@ -142,6 +142,7 @@ public final class ClusteringRestrictions {
                             Combinations.of(rows.size(), each.size(), "rows of a partition"));
             for (byte[][] row : rows) {
                 for (byte[][] values : each) {
+                    Combinations.charge(Integer.BYTES * (row.length + values.length));
                     byte[][] more = Arrays.copyOf(row, row.length + values.length);
                     System.arraycopy(values, 0, more, row.length, values.length);
                     longer.add(more);

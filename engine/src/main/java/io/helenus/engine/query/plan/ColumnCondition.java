@@ -138,7 +138,7 @@ public final class ColumnCondition {
         if (slice.isUnset()) {
             throw CqlException.invalid("Invalid 'unset' value in condition");
         }
-        return slice.copy();
+        return slice.retainedCopy();
     }
 
     private byte @Nullable [] key(Evaluation evaluation, ValueTerm term, Slice scratch) {
@@ -150,7 +150,7 @@ public final class ColumnCondition {
             }
             return null; // no map has it
         }
-        byte[] bound = scratch.copy();
+        byte[] bound = scratch.retainedCopy();
         if (bound == null) {
             throw CqlException.invalid(
                     "Invalid null value for %s element access".formatted(isList ? "list" : "map"));

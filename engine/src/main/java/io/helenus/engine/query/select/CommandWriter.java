@@ -27,6 +27,10 @@ final class CommandWriter {
     /// It takes less time to compare all rows than to look through more of the nearest.
     private static final int NEAREST_MAX = 50_000;
 
+    /// Above this many combinations of partition and range, a partition is read as one range that is filtered. The cost then
+    /// depends on the stored rows, and not on the product of two `IN` lists.
+    private static final int LOOKUPS_MAX = 1 << 18;
+
     private final Workspace workspace;
     private final ReadCommand command = new ReadCommand();
     private final Slice slice = new Slice();
@@ -52,7 +56,7 @@ final class CommandWriter {
         return isEmpty;
     }
 
-    /// Of a read over many partitions: the positions that rows are wanted of in each; null if all are.
+    /// The positions that rows are wanted at in each partition; null if the command reads no others.
     @Nullable List<PositionRange> positions() {
         return positions;
     }
@@ -70,6 +74,7 @@ final class CommandWriter {
     /// All other reads.
     ReadCommand write(SelectPlan plan, ReplicatedTable table, @Nullable PagingState resumed) {
         firstKey = 0;
+        positions = null;
         if (plan.where().partitions().isKeys()) {
             writePartitions(plan, table, resumed);
         } else {
@@ -99,6 +104,15 @@ final class CommandWriter {
             if (workspace.guardrails != null) {
                 workspace.guardrails.threshold(
                         Threshold.PARTITION_KEYS_IN_SELECT, plan.table().name(), keys.size());
+            }
+            if (keys.size() > 1
+                    && ranges.size() > 1
+                    && (long) keys.size() * ranges.size() > LOOKUPS_MAX) {
+                positions = ranges;
+                ranges =
+                        List.of(
+                                new PositionRange(
+                                        ranges.getFirst().start(), ranges.getLast().end()));
             }
             firstKey = resumed == null ? 0 : Math.min(resumed.keyIndex, keys.size());
             keys = keys.subList(firstKey, keys.size());

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.selector.RowValues;
@@ -166,6 +167,19 @@ final class OfferedRows {
             }
         }
         return true;
+    }
+
+    /// [PositionRange#search] for the row that the reader is at.
+    int searchRow(List<PositionRange> ranges) {
+        int at = reader.keyOffset();
+        return PositionRange.search(
+                ranges, reader.keyArray(), at + partition.length(), at + reader.keyLength());
+    }
+
+    /// Skips the rows before a position of the current partition, or from it on in reverse.
+    void skipTo(byte[] position) {
+        key.clear().writeBytes(partition.array(), 0, partition.length()).writeBytes(position);
+        reader.skipTo(key.array(), 0, key.length());
     }
 
     /// Offers the row that the reader is at.

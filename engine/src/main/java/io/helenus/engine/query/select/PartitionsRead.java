@@ -1,11 +1,13 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.query.Request;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Goes through partitions that a statement gives by their keys, one after the other, in each at the positions of the
@@ -33,17 +35,16 @@ final class PartitionsRead {
         this.page = page;
     }
 
-    /// @param firstKey which of the statement's keys the command begins with
     /// @return false if it became too much for here
     boolean run(
             SelectPlan plan,
             Request request,
-            ReadCommand command,
-            int firstKey,
+            CommandWriter commands,
             SelectValues values,
             RowAccess access) {
+        ReadCommand command = commands.command();
         for (int i = 0; i < command.partitions() && !page.isDone(); i++) {
-            rows.keyIndex(firstKey + i);
+            rows.keyIndex(commands.firstKey() + i);
             if (i > 0) {
                 guard.endCommand(plan, request, rows.partition());
                 guard.startCommand();
@@ -55,7 +56,7 @@ final class PartitionsRead {
                     0,
                     prefix.length(),
                     resumed == null ? values.perPartitionLimit() : resumed.leftInPartition);
-            if (!readPartition(plan, command, i, resumed, access)) {
+            if (!readPartition(plan, commands, i, resumed, access)) {
                 return false;
             }
             page.endPartition();
@@ -68,7 +69,7 @@ final class PartitionsRead {
 
     private boolean readPartition(
             SelectPlan plan,
-            ReadCommand command,
+            CommandWriter commands,
             int index,
             @Nullable PagingState resumed,
             RowAccess access) {
@@ -84,10 +85,10 @@ final class PartitionsRead {
             return true;
         }
         boolean any = resumed != null;
-        int ranges = command.positions(index).size();
+        int ranges = commands.command().positions(index).size();
         for (int i = 0; i < ranges; i++) {
             int range = plan.reversed() ? ranges - 1 - i : i;
-            int found = readRange(plan, access, index, range);
+            int found = readRange(plan, access, index, range, commands.positions());
             if (found == TOO_MANY) {
                 return false;
             }
@@ -102,8 +103,14 @@ final class PartitionsRead {
         return true;
     }
 
+    /// @param wanted the parts of the range that are asked for; null for all of it
     /// @return how many rows are there and live, or [#TOO_MANY]
-    private int readRange(SelectPlan plan, RowAccess access, int index, int range) {
+    private int readRange(
+            SelectPlan plan,
+            RowAccess access,
+            int index,
+            int range,
+            @Nullable List<PositionRange> wanted) {
         if (!budget.take()) { // where nothing is, many ranges cost time, too
             return TOO_MANY;
         }
@@ -111,14 +118,14 @@ final class PartitionsRead {
         try (RowCursor cursor = access.range(index, range)) {
             rows.open(cursor, plan.reversed());
             while (true) {
-                found += rows.copyRun(cursor);
+                found += wanted == null ? rows.copyRun(cursor) : 0;
                 if (isDone() || !reader.next()) {
                     return found;
                 }
                 if (!budget.take()) {
                     return TOO_MANY;
                 }
-                if (!reader.isLive()) {
+                if (wanted != null && skipGap(wanted, plan.reversed()) || !reader.isLive()) {
                     continue;
                 }
                 found++;
@@ -132,6 +139,16 @@ final class PartitionsRead {
                 }
             }
         }
+    }
+
+    /// @return whether the reader was between two of the ranges
+    private boolean skipGap(List<PositionRange> wanted, boolean reversed) {
+        int next = -rows.searchRow(wanted) - 1;
+        if (next < 0) {
+            return false;
+        }
+        rows.skipTo(reversed ? wanted.get(next - 1).end() : wanted.get(next).start());
+        return true;
     }
 
     private boolean isDone() {

@@ -1,5 +1,6 @@
 package io.helenus.engine.query.select;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.guardrails.Feature;
@@ -35,7 +36,7 @@ public final class SelectExecution {
     private static final int NEAREST_GROWTH = 8;
 
     private final Workspace workspace;
-    private final RowReader reader = new RowReader();
+    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
     private final ReadBudget budget = new ReadBudget();
     private final ReadGuard guard;
     private final PageWriter page;
@@ -110,9 +111,9 @@ public final class SelectExecution {
         page.release();
     }
 
-    /// What the buffer of rows holds on to.
+    /// The memory that its buffers retain.
     public long bytes() {
-        return page.bytes();
+        return page.bytes() + reader.retainedBytes();
     }
 
     /// Begins to execute a plan over stored rows; `workspace.evaluation` has been started for the request.
@@ -228,13 +229,7 @@ public final class SelectExecution {
         while (!commands.isEmpty()) {
             boolean complete =
                     selectPlan.where().partitions().isKeys()
-                            ? partitions.run(
-                                    selectPlan,
-                                    asked,
-                                    commands.command(),
-                                    commands.firstKey(),
-                                    values,
-                                    access)
+                            ? partitions.run(selectPlan, asked, commands, values, access)
                             : tokens.run(selectPlan, commands.positions(), values, access);
             if (!complete) {
                 return false;

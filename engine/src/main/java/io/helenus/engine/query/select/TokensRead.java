@@ -6,7 +6,6 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReader;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +98,7 @@ final class TokensRead {
             if (plan.distinct()) {
                 rows.offerPartition();
                 skipPartition();
-            } else if (ranges == null || isIn(ranges)) {
+            } else if (ranges == null || rows.searchRow(ranges) >= 0) {
                 rows.offerRow();
                 if (page.isPartitionDone()) {
                     skipPartition();
@@ -150,20 +149,5 @@ final class TokensRead {
         key.clear().writeBytes(rows.partition().array(), 0, rows.partition().length());
         key.writeByte(RowKeys.BOUND_AFTER + 1);
         reader.skipTo(key.array(), 0, key.length());
-    }
-
-    private boolean isIn(List<PositionRange> ranges) {
-        byte[] array = reader.keyArray();
-        int from = reader.keyOffset() + rows.partition().length();
-        int to = reader.keyOffset() + reader.keyLength();
-        for (int i = 0; i < ranges.size(); i++) {
-            byte[] start = ranges.get(i).start();
-            byte[] end = ranges.get(i).end();
-            if (Arrays.compareUnsigned(array, from, to, start, 0, start.length) >= 0
-                    && Arrays.compareUnsigned(array, from, to, end, 0, end.length) < 0) {
-                return true;
-            }
-        }
-        return false;
     }
 }

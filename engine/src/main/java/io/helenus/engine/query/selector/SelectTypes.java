@@ -10,6 +10,7 @@ import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
+import java.util.IdentityHashMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// of context. List and set literals are not frozen, because they may contain multi-cell columns.
 final class SelectTypes extends TermTypes {
     private final SelectorBinder binder;
+
+    /// Each level of a nested literal asks for the types of all levels below it.
+    private final IdentityHashMap<Term, @Nullable CqlType> exactTypes = new IdentityHashMap<>(4);
 
     SelectTypes(TypeResolver resolver, Functions functions, SelectorBinder binder) {
         super(resolver, functions);
@@ -52,6 +56,13 @@ final class SelectTypes extends TermTypes {
 
     @Override
     public @Nullable CqlType exactType(Term term) {
+        if (!exactTypes.containsKey(term)) {
+            exactTypes.put(term, inferExactType(term));
+        }
+        return exactTypes.get(term);
+    }
+
+    private @Nullable CqlType inferExactType(Term term) {
         if (term instanceof Term.ListLiteral(List<Term> elements)) {
             CqlType element = first(elements, this::exactType);
             return element == null ? null : new ListType(element, false);
