@@ -106,6 +106,8 @@ def send(connection: wire.Connection, request: Request) -> tuple[int, str]:
 
 def measure(nodes: Nodes, connection: wire.Connection, request: Request) -> tuple[float, str]:
     """Returns the cost as a share of what the request may cost, and a description."""
+    for statement in request.before:
+        connection.execute(statement)
     before = nodes.cost()
     if request.path:
         with ThreadPoolExecutor(request.copies) as senders:
@@ -114,6 +116,8 @@ def measure(nodes: Nodes, connection: wire.Connection, request: Request) -> tupl
     else:
         moved, error = send(connection, request)
     after = nodes.cost()
+    for statement in request.after:
+        connection.execute(statement)
     allocated, seconds = after.allocated - before.allocated, after.seconds - before.seconds
     touched = min(request.touched, REFUSED_BYTES_MAX) if error else request.touched
     size = moved + request.copies * touched * len(nodes.cluster.nodes)
@@ -136,6 +140,7 @@ def create(nodes: Nodes) -> None:
     admin.execute("CREATE TABLE g.bystander (k int PRIMARY KEY)")
     admin.execute(f"CREATE ROLE {USER[0]} WITH LOGIN = true AND PASSWORD = '{USER[1]}'")
     admin.execute(f"GRANT ALL ON KEYSPACE g TO {USER[0]}")
+    admin.execute(f"GRANT ALL ON ALL FUNCTIONS IN KEYSPACE g TO {USER[0]}")
     admin.close()
 
 
@@ -165,7 +170,7 @@ def main() -> None:
     failures = sent = 0
     with workspace() as (work, cleanup), ThreadPoolExecutor(1) as background:
         addresses = [f"{arguments.network}{i + 1}" for i in range(arguments.nodes)]
-        nodes = Nodes(SecureCluster(cleanup, work / "cluster", addresses))
+        nodes = Nodes(SecureCluster(cleanup, work / "cluster", addresses, "user_defined_functions_enabled=true"))
         create(nodes)
         connections = [nodes.connect(USER, node) for node in range(arguments.nodes)]
         stop = threading.Event()

@@ -14,6 +14,7 @@ from wire import collection, int32
 COLUMNS = ("k int, c int, v blob, t text, n varint, d decimal, i int, l list<int>, s set<int>, "
            "m map<int, blob>, f frozen<list<blob>>, u frozen<tuple<blob, blob>>")
 WIDE_COLUMNS, VIEWS = 1000, 8
+SIBLINGS, VECTORS, DIMENSIONS = 20, 200, 256
 INDEXED = ["t", "i", "n", "l", "s", "keys(m)"]
 
 # The table, and how many times over it stores a write.
@@ -23,6 +24,8 @@ TABLES = {"plain": 1, "feed": 2, "tx": 3, "viewed": 1 + VIEWS, "indexed": 2, "wi
 SMALL, LARGE_VALUES, MANY_ROWS, LARGE_COLLECTIONS = 1, 2, 3, 4
 STORED_BYTES = {SMALL: 100, LARGE_VALUES: 500_000, MANY_ROWS: 100_000, LARGE_COLLECTIONS: 300_000}
 FIRST_WRITTEN_KEY = 100
+# Above this many combinations of two IN lists, a node reads whole partitions.
+LOOKUPS_MAX = 1 << 18
 
 
 def schema() -> Iterator[str]:
@@ -37,6 +40,17 @@ def schema() -> Iterator[str]:
     for column in INDEXED:
         yield f"CREATE INDEX ON g.indexed ({column}) USING 'sai'"
     yield "CREATE TABLE g.counts (k int, c int, i counter, PRIMARY KEY (k, c))"
+    yield f"CREATE TABLE g.siblings ({COLUMNS}, PRIMARY KEY (k, c)) WITH conflict_resolution = 'siblings'"
+    for _ in range(SIBLINGS):
+        yield f"INSERT INTO g.siblings (k, c, v, t, n, d) VALUES (1, 0, 0x{'00' * 5000}, 'a', 7, 1.5)"
+    yield f"CREATE TABLE g.vectors (k int PRIMARY KEY, e vector<float, {DIMENSIONS}>)"
+    yield "CREATE INDEX ON g.vectors (e) USING 'sai'"
+    for k in range(VECTORS):
+        yield f"INSERT INTO g.vectors (k, e) VALUES ({k}, {[float(k + i) for i in range(DIMENSIONS)]})"
+    function = "CREATE FUNCTION g.{} RETURNS NULL ON NULL INPUT RETURNS text LANGUAGE java AS $$ {} $$"
+    yield function.format("twice(a text)", "return a + a;")
+    yield function.format("joined(a text, b text)", "return a + b;")
+    yield "CREATE AGGREGATE g.all_joined(text) SFUNC joined STYPE text INITCOND ''"
 
 
 def stored_rows(table: str) -> Iterator[tuple[str, list[bytes]]]:
@@ -61,6 +75,8 @@ class Request:
     copies: int = 1  # sent at once
     touched: int = 0  # the stored bytes that it may read or write
     large: tuple[str, ...] = ()
+    before: list[str] = field(default_factory=list)  # statements whose cost is not measured
+    after: list[str] = field(default_factory=list)
 
 
 class Grammar:
@@ -157,7 +173,7 @@ class Grammar:
             lambda: repeated(lambda _, term: term, self.blob(), "f = [", "]"))
 
     def written(self, rows: int) -> None:
-        self.request.touched += rows * (self.value_bytes + 200) * TABLES[self.table]
+        self.request.touched += rows * (self.value_bytes + 200) * TABLES.get(self.table, 1)
         self.value_bytes = 0
 
     def where_written(self) -> tuple[str, int]:
@@ -262,7 +278,7 @@ class Grammar:
 
     def select_missing(self) -> str:
         (keys, key_count), (rows, row_count) = self.among("k", "keys", -20_000), self.among("c", "rows", 0)
-        self.request.touched += 200 * key_count * row_count
+        self.request.touched += 200 * min(key_count * row_count, LOOKUPS_MAX)
         return f"SELECT {self.selectors()} FROM g.{self.table} WHERE {keys} AND {rows}"
 
     def filtered(self) -> str:
@@ -280,12 +296,69 @@ class Grammar:
         self.request.touched += sum(STORED_BYTES.values()) * 10
         return f"SELECT {self.selectors()} FROM CHANGES OF g.feed LIMIT 3"
 
+    # Features with state or tables of their own
+
+    def siblings(self) -> str:
+        self.request.touched += SIBLINGS * 5000
+        self.table = "siblings"
+        context = "0x" + "01" * self.size("context", 13, 1_000_000)
+        return self.choose(
+            lambda: f"SELECT {self.selectors()} FROM g.siblings WHERE k = 1",
+            lambda: f"SELECT {self.repeat('selectors', lambda _: 'context()')} FROM g.siblings WHERE k = 1",
+            lambda: f"DELETE FROM g.siblings USING CONTEXT {context} WHERE k = 2 AND c = 0",
+            self.update)
+
+    def nearest(self) -> str:
+        self.request.touched += VECTORS * DIMENSIONS * 4
+        count = self.size("elements", DIMENSIONS, 100_000)
+        wanted = self.choose(lambda: self.marker("e", b"\x3f\x80\0\0" * count), lambda: str([1.0] * count))
+        selector = self.random.choice(["e", "to_json(e)", "similarity_cosine(e, e)"])
+        return (f"SELECT {self.repeat('selectors', lambda _: selector)} FROM g.vectors "
+                f"ORDER BY e ANN OF {wanted} LIMIT {self.size('rows', 1, 1000)}")
+
+    def functions(self) -> str:
+        text = self.choose(lambda: "t", lambda: f"blob_as_text({self.blob()})", lambda: "to_json(v)")
+        call = self.random.choice(["#", "g.all_joined(#)"]).replace(
+            "#", self.nest(f"g.twice({text})", "g.twice(#)", "g.joined(#, t)"))
+        calls = [call] * self.fitting(self.size("selectors", 1, 1000), call)
+        return f"SELECT {', '.join(calls)} FROM g.{self.table} WHERE k = {self.stored_key()}"
+
+    def definition(self) -> str:
+        self.request.after += [f"DROP {kind} IF EXISTS g.made" for kind in ("TABLE", "TYPE", "FUNCTION")]
+        kind = self.nest("int", "frozen<list<#>>", "frozen<tuple<#, int>>", "frozen<map<int, #>>")
+        columns = self.repeat("columns", lambda i: f"c{i} {kind}")
+        arguments = self.repeat("columns", lambda i: f"c{i} list<{kind}>")
+        create = f"CREATE TABLE IF NOT EXISTS g.made (k int, {columns}, PRIMARY KEY (k"
+        return self.choose(
+            lambda: f"{create})) WITH comment = '{'x' * self.size('value', 10, 1_000_000)}'",
+            lambda: f"{create}, {self.repeat('columns', lambda i: f'c{i}')}))",
+            lambda: f"CREATE TYPE IF NOT EXISTS g.made ({columns})",
+            lambda: (f"CREATE OR REPLACE FUNCTION g.made ({arguments}) CALLED ON NULL INPUT RETURNS int "
+                     f"LANGUAGE java AS $$ int n = 0; {'n++;' * self.size('lines', 1, 9000)} return n; $$"))
+
+    def derived(self) -> str:
+        """A write to a table with many views or indexes."""
+        views, indexes = self.size("views", 1, 100), self.size("indexes", 1, 100)
+        columns = "".join(f", w{i} text" for i in range(indexes))
+        self.request.before += [f"CREATE TABLE g.made (k int, c int, v blob{columns}, PRIMARY KEY (k, c))"]
+        self.request.before += [f"CREATE INDEX ON g.made (w{i}) USING 'sai'" for i in range(indexes)]
+        self.request.before += [f"CREATE MATERIALIZED VIEW g.made{i} AS SELECT k, c, v FROM g.made "
+                                "WHERE k IS NOT NULL AND c IS NOT NULL PRIMARY KEY (c, k)"
+                                for i in range(views)]
+        self.request.after += [f"DROP MATERIALIZED VIEW g.made{i}" for i in range(views)]
+        self.request.after += ["DROP TABLE g.made"]
+        value, (keys, rows) = self.blob(), self.among("k", "keys", 0)
+        self.request.touched += rows * ((self.value_bytes + 200) * (1 + views) + 100 * indexes)
+        texts = "".join(f", w{i} = 'a'" for i in range(indexes))
+        return f"UPDATE g.made SET v = {value}{texts} WHERE {keys} AND c = 0"
+
     def statement(self) -> str:
         return self.choose(
             self.update, self.update, self.update, self.delete, self.counters, self.insert_json,
             self.conditional, self.batch, self.batch, self.transaction, self.select, self.select, self.select,
             self.select_missing, self.filtered, self.virtual, self.changes,
-            lambda: "EXPLAIN " + self.select())
+            lambda: "EXPLAIN " + self.select(),
+            self.siblings, self.nearest, self.functions, self.definition, self.derived)
 
     def console(self) -> str:
         self.request.path = self.random.choice(["/console/split", "/console/cql", "/v1/flush"])
