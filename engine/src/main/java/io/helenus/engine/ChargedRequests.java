@@ -6,7 +6,6 @@ import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.prefetch.PrefetchQueue;
-import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.function.Supplier;
@@ -17,7 +16,7 @@ record ChargedRequests(RequestHandler handler, RequestBudget budget) implements 
     @Override
     public Outcome query(
             String text, Request request, ByteWriter body, boolean ioAllowed, Completion later) {
-        return run(request, ioAllowed, () -> handler.query(text, request, body, ioAllowed, later));
+        return attempt(new TextQuery(text), request, body, ioAllowed, later);
     }
 
     @Override
@@ -37,10 +36,7 @@ record ChargedRequests(RequestHandler handler, RequestBudget budget) implements 
             ByteWriter body,
             boolean ioAllowed,
             Completion later) {
-        return run(
-                request,
-                ioAllowed,
-                () -> handler.execute(statement, request, body, ioAllowed, later));
+        return attempt(statement, request, body, ioAllowed, later);
     }
 
     @Override
@@ -51,10 +47,7 @@ record ChargedRequests(RequestHandler handler, RequestBudget budget) implements 
             ByteWriter body,
             boolean ioAllowed,
             Completion later) {
-        return run(
-                request,
-                ioAllowed,
-                () -> handler.batch(kind, entries, request, body, ioAllowed, later));
+        return attempt(new BatchMessage(kind, entries), request, body, ioAllowed, later);
     }
 
     @Override
@@ -62,16 +55,19 @@ record ChargedRequests(RequestHandler handler, RequestBudget budget) implements 
         return handler.prefetch(queue);
     }
 
-    private Outcome run(Request request, boolean ioAllowed, Supplier<Outcome> attempt) {
+    @Override
+    public Outcome attempt(
+            Submission submission,
+            Request request,
+            ByteWriter body,
+            boolean ioAllowed,
+            Completion later) {
+        Supplier<Outcome> work = () -> handler.attempt(submission, request, body, ioAllowed, later);
         if (ioAllowed) {
-            return charged(request, attempt);
+            return charged(request, work);
         }
         request.budget = budget;
-        try {
-            return Charge.onLoop(attempt);
-        } catch (BlockNotCachedException e) { // too much for a thread that must not wait
-            return Outcome.NEEDS_IO;
-        }
+        return Charge.onLoop(work);
     }
 
     private <T> T charged(Request request, Supplier<T> work) {

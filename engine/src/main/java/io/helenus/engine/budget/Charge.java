@@ -49,12 +49,11 @@ public final class Charge {
     /// Runs a step of a request on an event loop, with the allowance of a [LoopAccount].
     public static <T> T onLoop(Supplier<T> step) {
         LoopAccount account = new LoopAccount();
-        account.start();
-        Account outer = bind(account);
+        account.enter();
         try {
             return step.get();
         } finally {
-            bind(outer);
+            account.exit();
         }
     }
 

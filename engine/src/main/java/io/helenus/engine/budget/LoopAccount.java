@@ -1,9 +1,10 @@
 package io.helenus.engine.budget;
 
 import io.helenus.sstable.model.BlockNotCachedException;
+import org.jspecify.annotations.Nullable;
 
 /// The account of the request that runs on an event loop. It never waits and takes nothing from the budget: a request
-/// that needs more than a small allowance starts again on another thread. One per loop, reused; that loop's thread.
+/// that needs more than a small allowance starts again on another thread. Reused; one thread at a time.
 public final class LoopAccount implements Account {
     private static final long BYTES_MAX = 1 << 20;
     private static final long WORK_MAX = 2_000_000;
@@ -11,6 +12,7 @@ public final class LoopAccount implements Account {
     private boolean isLimited;
     private long bytes;
     private long work;
+    private @Nullable Account outer;
 
     /// Makes this the account of the calling thread, for as long as the thread lives.
     public void bind() {
@@ -22,6 +24,18 @@ public final class LoopAccount implements Account {
         isLimited = true;
         bytes = 0;
         work = 0;
+    }
+
+    /// Starts an attempt with this as the calling thread's account, until [#exit].
+    public void enter() {
+        start();
+        outer = Charge.bind(this);
+    }
+
+    /// Restores the account that the thread had before [#enter].
+    public void exit() {
+        Charge.bind(outer);
+        outer = null;
     }
 
     /// Ends the attempt. Callbacks that run on the loop between attempts cannot be repeated, and are not limited.

@@ -11,8 +11,8 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tells clients that a batch is not what batches are for, in Cassandra's words. Reused; one thread.
-final class BatchGuard {
+/// Warns about or rejects a batch that exceeds the [BatchLimits], with Cassandra's messages. Reused; one thread.
+public final class BatchGuard {
     private static final Logger LOG = LoggerFactory.getLogger(BatchGuard.class);
 
     private final BatchLimits limits;
@@ -26,19 +26,19 @@ final class BatchGuard {
     }
 
     /// Begins with a batch.
-    void begin() {
+    public void begin() {
         tables.clear();
     }
 
     /// A statement of the batch writes to this table.
-    void writes(TableSchema table) {
+    public void writes(TableSchema table) {
         tables.add(table);
     }
 
     /// All writes have been gathered.
     ///
     /// @throws CqlException if it is too large
-    void check(BatchKind kind, MutationCollector writes, Request request) {
+    public void check(BatchKind kind, MutationCollector writes, Request request) {
         if (kind == BatchKind.LOGGED) {
             checkKept(request);
         }

@@ -3,12 +3,21 @@ package io.helenus.engine.query;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.BatchKind;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which statements go together in a batch: those on counters only with each other, in a batch that is not logged. In
-/// the words of Apache Cassandra.
-final class BatchKinds {
+/// The rules for mixing statements in a batch: counter updates go only with each other, and not in a logged batch.
+/// The error messages are Cassandra's.
+public final class BatchKinds {
     private BatchKinds() {}
+
+    static void check(BatchKind kind, List<BatchPart> parts) {
+        int onCounters = 0;
+        for (BatchPart part : parts) {
+            onCounters += part.write().isCounter() ? 1 : 0;
+        }
+        check(kind, parts.size(), onCounters);
+    }
 
     /// @param statements of the batch
     /// @param onCounters how many of them are on tables of counters
@@ -32,7 +41,7 @@ final class BatchKinds {
     /// The type that errors report for a write.
     ///
     /// @param kind null for a single statement
-    static WriteType writeType(
+    public static WriteType writeType(
             @Nullable BatchKind kind, boolean isConditional, boolean onCounters, int mutations) {
         if (isConditional) {
             return WriteType.CAS;

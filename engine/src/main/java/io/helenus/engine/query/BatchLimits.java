@@ -1,11 +1,11 @@
 package io.helenus.engine.query;
 
-/// From what size on a batch of several partitions warns its client, or is refused. The names in
-/// `helenus.yaml` are Cassandra's. A limit is passed above it, never at it.
+/// The warning and failure thresholds for a batch of several partitions. The names in `helenus.yaml` are Cassandra's.
+/// A batch exactly at a threshold passes.
 ///
 /// @param bytesWarn of all its writes together, as [BatchGuard] counts them
 /// @param bytesFail likewise
-/// @param partitionsWarn partitions of a batch that is not logged
+/// @param partitionsWarn partitions of an unlogged batch
 public record BatchLimits(long bytesWarn, long bytesFail, int partitionsWarn) {
     private static final long KIB = 1 << 10;
 

@@ -4,8 +4,8 @@ import io.helenus.engine.query.stale.StaleValueGuard;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// What a connection remembers between requests. Owned by the connection: its loop alone changes its
-/// keyspace, through the `USE` result that the transport applies.
+/// The state of a connection between requests. Only the connection's event loop changes the keyspace, when the
+/// transport applies the result of `USE`.
 public final class ClientState {
     private @Nullable String keyspace;
     private volatile @Nullable String role;

@@ -31,7 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the functions that columns are masked with. Texts of errors are Cassandra's. Any thread.
+/// Resolves and validates the masking function of a column. The error messages are Cassandra's. Any thread.
 final class ColumnMasks {
     private final FunctionRuntime runtime;
     private final TimeUuids timeUuids;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// A page of what DESCRIBE answers. A later one needs the schema that the first one had.
+/// Writes one page of a DESCRIBE result. All pages must come from the same schema epoch.
 ///
 /// | bytes of the paging state |                                |
 /// |---------------------------|--------------------------------|

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Checks the functions that a schema defines, or masks columns with, by what would be done with them. Any thread that
-/// may wait.
+/// Validates the user-defined functions, initial aggregate states and column masks of a DDL statement by compiling or
+/// binding them. Any thread that may block.
 public final class FunctionDefinitions implements FunctionSupport {
     private final FunctionRuntime runtime;
     private final ColumnMasks masks;

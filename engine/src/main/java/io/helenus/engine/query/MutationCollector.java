@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Gathers the writes of a batch: one mutation for each partition of each table, whatever the number of
-/// statements that write to it, so that readers see all of them at once. Reused; one thread.
+/// Collects the writes of a batch into one mutation per table and partition, so that readers see all writes to a
+/// partition at once. Reused; one thread.
 public final class MutationCollector implements MutationTarget, PartitionAdmission.Partitions {
     private static final int PART_BYTES = 256; // its objects, the mutation's bytes apart
 
@@ -86,7 +86,7 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
     }
 
     /// Mutations as Cassandra counts them: those to one key in tables of one keyspace are one.
-    int mutations() {
+    public int mutations() {
         return isOneTable() ? count : distinct(true);
     }
 
@@ -147,7 +147,7 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
     }
 
     /// The table of each mutation.
-    ReplicatedTable[] tables() {
+    public ReplicatedTable[] tables() {
         ReplicatedTable[] tables = new ReplicatedTable[count];
         for (int i = 0; i < count; i++) {
             tables[i] = parts.get(i).table;
@@ -170,7 +170,7 @@ public final class MutationCollector implements MutationTarget, PartitionAdmissi
         return parts.get(index).key;
     }
 
-    void tellSampler(RequestMeter meter) {
+    public void tellSampler(RequestMeter meter) {
         for (int i = 0; i < count; i++) {
             Part part = parts.get(i);
             meter.sample(part.table, part.key, part.bytes.length());

@@ -7,8 +7,8 @@ import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowView;
 import java.util.Arrays;
 
-/// How large a mutation is for the limits of batches: as Cassandra counts it, which is more than it takes
-/// here, so that a batch that is not too large for one is not too large for the other.
+/// Computes a mutation's size for the batch thresholds. It counts as Cassandra does, which exceeds the encoded size,
+/// so that both accept the same batches.
 ///
 /// | what | counts |
 /// |---|---|
@@ -18,8 +18,8 @@ import java.util.Arrays;
 /// | collection that is not frozen, in a row | 12 |
 /// | range deletion | 12 and its bounds; 4 for all of them |
 ///
-/// A clustering counts as it is encoded, which is a few bytes more for texts. What two statements write
-/// to one cell counts twice, which it does not there. Reused; one thread.
+/// A clustering counts as it is encoded, which is a few bytes more for texts. A cell that two statements
+/// write counts twice, unlike in Cassandra. Reused; one thread.
 final class MutationSize {
     /// No mutation counts for more than so many times its bytes here: a cell takes three or more.
     static final int FACTOR_MAX = 8;

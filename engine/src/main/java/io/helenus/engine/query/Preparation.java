@@ -13,8 +13,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Prepares statements, keeps them bound to the current schema, and forgets those whose tables are gone.
-/// Any thread.
+/// Prepares statements, keeps them bound to the current schema, and evicts those whose tables were dropped. Any thread.
 final class Preparation {
     /// Of the texts of all prepared statements, which take several times as much with all that belongs
     /// to them.
@@ -85,7 +84,8 @@ final class Preparation {
     }
 
     /// @param inUse the keyspace that the client has in use
-    static void warnOfUse(PreparedStatement statement, @Nullable String inUse, Request request) {
+    private static void warnOfUse(
+            PreparedStatement statement, @Nullable String inUse, Request request) {
         request.warn(
                 ("`USE <keyspace>` with prepared statements is considered to be an anti-pattern due to"
                                 + " ambiguity in non-qualified table names. Please consider removing"
@@ -130,6 +130,23 @@ final class Preparation {
             requirePreparedAnew(statement, change, request.client);
         }
         return binding;
+    }
+
+    /// Like [#boundFor], with the checks and warnings of an `EXECUTE`.
+    Statement.Bound bindForExecute(PreparedStatement statement, Request request) {
+        PreparedStatement.Binding binding = boundFor(statement, request);
+        var _ = checkForStaleValues(statement, request.values, request.client);
+        String inUse = request.client.keyspace();
+        if (statement.keyspace() != null
+                && !statement.keyspace().equals(inUse)
+                && !(binding.bound().statement() instanceof Statement.Batch)
+                && request.client.warnsOfUse()) {
+            warnOfUse(statement, inUse, request);
+        }
+        if (request.protocolVersion < 5 && binding.change() != 0) {
+            request.skipMetadata = false; // some drivers keep the metadata of the first PREPARE
+        }
+        return binding.bound();
     }
 
     private void requirePreparedAnew(PreparedStatement statement, int change, ClientState client) {
@@ -195,10 +212,10 @@ final class Preparation {
         body.writeInt(ResultKind.PREPARED);
         body.writeShort(PreparedId.BYTES).writeBytes(statement.id());
         if (version >= 5) {
-            byte[] id = binding.told().result();
+            byte[] id = binding.metadata().result();
             body.writeShort(id.length).writeBytes(id);
         }
-        ToldMetadata.writeMarkers(body, binding.bound(), version);
+        PreparedMetadata.writeMarkers(body, binding.bound(), version);
         ResultMetadata metadata = binding.bound().statement().resultMetadata();
         if (metadata == null) {
             ResultMetadata.writeNone(body);

@@ -2,15 +2,14 @@ package io.helenus.engine.query;
 
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// What one connection's client knows of those prepared statements whose metadata have changed. Clients
-/// go by what they were told when they prepared a statement, so each connection has to hear of a change:
-/// its next EXECUTE is refused as not prepared, and the driver prepares it again.
+/// Tracks which prepared statements a connection has prepared again since their metadata changed. Clients encode values
+/// and decode rows by the metadata of their PREPARE, so after a change the connection's next EXECUTE fails as
+/// unprepared, and the driver prepares the statement again.
 ///
-/// Statements have places, numbers from 0 that are used again when a statement is forgotten, and their
-/// changes are numbered upwards over all statements. Per place there is one number here: the change that
-/// the client knows, and when it was refused if it has not prepared the statement since. So it takes
-/// 8 bytes for each place up to the highest one in use (`prepared_statements_max`), and nothing for
-/// connections that never meet a changed statement. Any thread.
+/// Each statement has a slot number (`place`), which is reused after eviction, and metadata changes are numbered across
+/// all statements. Each slot holds the change that the client knows and, if the client has not prepared the statement
+/// since, the time of the refusal. That takes 8 bytes per slot up to the highest one in use
+/// (`prepared_statements_max`), and nothing for a connection that never executes a changed statement. Any thread.
 final class PreparedAnew {
     /// In this time a client's requests that were under way when it was refused have arrived.
     private static final int ON_THE_WAY_MILLIS = 1000;

@@ -16,24 +16,24 @@ import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A parsed statement that is bound anew whenever the schema has changed. Shared by all connections;
-/// which binding it holds is of no consequence, as each says which schema it is of.
+/// A parsed statement that is bound again after every schema change. Shared by all connections; each binding names
+/// its schema, so threads may race to replace it.
 final class PreparedStatement implements RequestHandler.Prepared {
     private static final AtomicReferenceFieldUpdater<PreparedStatement, Binding> BINDING =
             AtomicReferenceFieldUpdater.newUpdater(
                     PreparedStatement.class, Binding.class, "binding");
 
-    /// @param told what clients are told that prepare the statement now
+    /// @param metadata what a PREPARE returns now
     /// @param change number of the last change of what they are told; 0 if all were told the same
     /// @param markersChange the same for the markers alone
     record Binding(
             Statement.Bound bound,
-            ToldMetadata told,
+            PreparedMetadata metadata,
             int change,
             int markersChange,
             @Nullable PrefetchTarget prefetchTarget) {
-        Binding(Statement.Bound bound, ToldMetadata told, int change, int markersChange) {
-            this(bound, told, change, markersChange, prefetchTargetOf(bound));
+        Binding(Statement.Bound bound, PreparedMetadata metadata, int change, int markersChange) {
+            this(bound, metadata, change, markersChange, prefetchTargetOf(bound));
         }
 
         /// The change that clients have to know of. Protocol v5 tells them of other columns with the rows.
@@ -43,7 +43,7 @@ final class PreparedStatement implements RequestHandler.Prepared {
 
         /// To be kept over restarts.
         byte[] knownMetadata() {
-            return change == 0 ? told.toBytes() : ToldMetadata.DIFFERENT;
+            return change == 0 ? metadata.toBytes() : PreparedMetadata.DIFFERENT;
         }
     }
 
@@ -78,17 +78,17 @@ final class PreparedStatement implements RequestHandler.Prepared {
         this.parsed = parsed;
         this.changes = changes;
         tableIds = tableIds(bound.statement());
-        ToldMetadata now = ToldMetadata.of(bound);
-        ToldMetadata before =
-                knownMetadata == null ? now : ToldMetadata.of(knownMetadata, now, bound);
+        PreparedMetadata now = PreparedMetadata.of(bound);
+        PreparedMetadata before =
+                knownMetadata == null ? now : PreparedMetadata.of(knownMetadata, now, bound);
         binding = binding(bound, now, before, 0, 0);
     }
 
     /// @param before what clients were told; null if not all the same
     private Binding binding(
             Statement.Bound bound,
-            ToldMetadata now,
-            @Nullable ToldMetadata before,
+            PreparedMetadata now,
+            @Nullable PreparedMetadata before,
             int lastChange,
             int lastMarkersChange) {
         boolean sameMarkers = before != null && before.hasMarkersOf(now);
@@ -220,11 +220,11 @@ final class PreparedStatement implements RequestHandler.Prepared {
         if (!tableIds.equals(tableIds(fresh.statement()))) {
             throw new CqlException.Unprepared(idBytes);
         }
-        ToldMetadata now = ToldMetadata.of(fresh);
-        if (!last.told().hasMarkersOf(now)) {
+        PreparedMetadata now = PreparedMetadata.of(fresh);
+        if (!last.metadata().hasMarkersOf(now)) {
             hasAlteredMarkers = true;
         }
-        return binding(fresh, now, last.told(), last.change(), last.markersChange());
+        return binding(fresh, now, last.metadata(), last.change(), last.markersChange());
     }
 
     /// Whether the keyspace in use when it was prepared makes no difference.

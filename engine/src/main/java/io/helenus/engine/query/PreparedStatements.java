@@ -7,12 +7,11 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The prepared statements of a node, at most so many and so many characters of text: when there is too
-/// much, those go that have not been used for longest, about, and a client that still has the id of one
-/// is told to prepare again. Any thread.
+/// The node's cache of prepared statements, bounded by count and by total text length. A client that executes an
+/// evicted statement gets UNPREPARED. Any thread.
 ///
-/// Order of use is kept as a clock does it: a look-up only marks its statement, and whoever looks for one
-/// to drop gives those that are marked another round.
+/// Eviction approximates LRU with the clock algorithm: a look-up marks its statement, and a marked statement survives
+/// one sweep.
 final class PreparedStatements {
     private final int max;
     private final long charsMax;

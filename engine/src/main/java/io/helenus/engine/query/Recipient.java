@@ -1,10 +1,12 @@
 package io.helenus.engine.query;
 
+import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.metrics.RequestCounts;
+import org.jspecify.annotations.Nullable;
 
-/// Who waits for an answer, as those see it who make the answer. Called by the thread that works on the
-/// request.
+/// The client that waits for a response, as the execution sees it. Called by the thread that runs the request.
 public interface Recipient {
     /// What an answer may have without being asked for: most are smaller.
     int FREE_BYTES = 64 << 10;
@@ -33,6 +35,18 @@ public interface Recipient {
 
     /// Whether nobody waits any more: the work can end.
     boolean hasLeft();
+
+    /// Ends long work whose result is no longer needed.
+    ///
+    /// @throws CqlException if the client has disconnected or the deadline has passed
+    default void requireWaiting(@Nullable RequestDeadline deadline) {
+        if (hasLeft()) {
+            throw new CqlException(ErrorCode.SERVER_ERROR, "The client has disconnected");
+        }
+        if (deadline != null) {
+            long _ = deadline.requireTimeLeft();
+        }
+    }
 
     /// Sets where the response is counted. Requests that do not come through the native protocol are not counted.
     ///

@@ -5,8 +5,6 @@ import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.coordinator.request.RequestDeadline;
-import io.helenus.engine.error.CqlException;
-import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.guardrails.GuardrailCheck;
 import io.helenus.engine.query.sharing.SharedRead;
 import io.helenus.engine.query.sharing.SharedReads;
@@ -20,9 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Options of one request, decoded by the transport; filled anew for each request and reused. Slices
-/// (bound values, paging state) lie in the frame's bytes and are good until the request's method
-/// returns; what goes on later works on a [#detach]ed copy.
+/// The options of one request, decoded by the transport. Reused. Slices (bound values, paging state) point into the
+/// frame and are valid until the handler returns; asynchronous work uses a [#detach]ed copy.
 public final class Request {
     /// No value given.
     public static final long NO_TIMESTAMP = Long.MIN_VALUE;
@@ -82,7 +79,7 @@ public final class Request {
     public @Nullable SharedRead shared;
 
     /// An earlier attempt has been counted and charged to the per-partition rate limit.
-    boolean isPartitionAdmitted;
+    public boolean isPartitionAdmitted;
 
     /// For how long it has waited for its service level's turn.
     public long queuedNanos;
@@ -160,12 +157,12 @@ public final class Request {
                 new RequestAccount(
                         Objects.requireNonNull(budget),
                         role != null ? role : client,
-                        this::requireWanted);
+                        () -> recipient.requireWaiting(deadline));
         return account;
     }
 
     /// Runs a continuation of the request, on a thread that may wait.
-    <T> T charged(Supplier<T> work) {
+    public <T> T charged(Supplier<T> work) {
         if (account != null) { // a second one could wait for the memory of the first
             return account.run(work);
         }
@@ -176,15 +173,6 @@ public final class Request {
             return opened.run(work);
         } finally {
             account = null;
-        }
-    }
-
-    private void requireWanted() {
-        if (recipient.hasLeft()) {
-            throw new CqlException(ErrorCode.SERVER_ERROR, "The client has disconnected");
-        }
-        if (deadline != null) {
-            long _ = deadline.requireTimeLeft();
         }
     }
 
@@ -241,7 +229,8 @@ public final class Request {
         customPayload = Map.copyOf(payload);
     }
 
-    /// A copy that does not share bytes with the frame.
+    /// A copy that does not share bytes with the frame. It has no recipient: the transport reuses that for other
+    /// clients unless the request is deferred, and a copy may outlive its request.
     public Request detach() {
         Request copy = new Request();
         copy.reset(protocolVersion, client);

@@ -5,16 +5,18 @@ import io.helenus.cql.ast.CqlStatement;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.prefetch.PrefetchQueue;
 import io.helenus.engine.query.prefetch.PrefetchTarget;
+import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// The front door of the query layer, for the native protocol and for embedding. Any thread may
-/// call; a call runs to completion on it. Result bodies are those of the native protocol's RESULT
-/// message, from the kind (int) on, in the request's protocol version.
+/// The entry point of the query layer, for the native protocol and the embedded API. Any thread may call, and the call
+/// runs on that thread. Result bodies are those of the native protocol's RESULT message, from the kind (int) on, in the
+/// request's protocol version.
 ///
-/// Every method throws [CqlException] for what the client did wrong or must be told.
+/// Every method throws [CqlException] for an error that goes to the client.
 public interface RequestHandler {
 
     enum Outcome {
@@ -44,8 +46,47 @@ public interface RequestHandler {
         }
     }
 
+    /// What a QUERY, EXECUTE or BATCH message submits. A prepared statement stands for itself, so EXECUTE allocates nothing.
+    sealed interface Submission permits Prepared, TextQuery, BatchMessage {}
+
+    record TextQuery(String text) implements Submission {}
+
+    record BatchMessage(BatchKind kind, List<BatchEntry> entries) implements Submission {
+        /// A copy that does not share bytes with the frame.
+        public BatchMessage detach() {
+            List<BatchEntry> copies = new ArrayList<>(entries.size());
+            for (BatchEntry entry : entries) {
+                copies.add(new BatchEntry(entry.text(), entry.prepared(), entry.values().detach()));
+            }
+            return new BatchMessage(kind, copies);
+        }
+    }
+
+    /// Calls [#execute], [#query] or [#batch]. Those throw [BlockNotCachedException] from any depth when the work is too
+    /// much for an event loop; this method returns [Outcome#NEEDS_IO] instead.
+    default Outcome attempt(
+            Submission submission,
+            Request request,
+            ByteWriter body,
+            boolean ioAllowed,
+            Completion later) {
+        try {
+            if (submission instanceof Prepared statement) {
+                return execute(statement, request, body, ioAllowed, later);
+            }
+            return submission instanceof BatchMessage(var kind, var entries)
+                    ? batch(kind, entries, request, body, ioAllowed, later)
+                    : query(((TextQuery) submission).text(), request, body, ioAllowed, later);
+        } catch (BlockNotCachedException e) {
+            if (ioAllowed) {
+                throw e;
+            }
+            return Outcome.NEEDS_IO;
+        }
+    }
+
     /// A statement ready to execute: immutable, shared by all connections.
-    interface Prepared {
+    non-sealed interface Prepared extends Submission {
         /// 16 bytes: MD5 of keyspace and text. Not to be changed.
         byte[] id();
 

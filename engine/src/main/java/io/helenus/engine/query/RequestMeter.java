@@ -19,9 +19,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/// Says what requests cost. They have looked at the clock when they began; this looks again when they end.
-/// Any thread.
-final class RequestMeter {
+/// Records the metrics of finished requests: latencies, rows read, slow queries and top partitions. Any thread.
+public final class RequestMeter {
     /// More event loops than these share the counts of all other threads.
     private static final int SLOTS_MAX = 64;
 
@@ -79,16 +78,13 @@ final class RequestMeter {
 
     /// A batch counts for the table of its first statement, and as an LWT if any statement is conditional.
     static void classifyInBatch(Statement.Write write, int index, Request request) {
-        if (index == 0 || write.plan().condition() != null) {
+        if (index == 0 || write.isConditional()) {
             classify(write, Operation.BATCH, request);
         }
     }
 
     private static void classify(Statement.Write write, Operation unconditional, Request request) {
-        countIn(
-                write.table(),
-                write.plan().condition() == null ? unconditional : Operation.LWT,
-                request);
+        countIn(write.table(), write.isConditional() ? Operation.LWT : unconditional, request);
     }
 
     private static void countIn(ReplicatedTable table, Operation operation, Request request) {
@@ -156,7 +152,7 @@ final class RequestMeter {
     /// A write to one partition has ended.
     ///
     /// @return its duration in microseconds
-    long write(
+    public long write(
             int slot,
             ReplicatedTable table,
             Statement.Bound bound,
@@ -177,16 +173,13 @@ final class RequestMeter {
     /// What is needed to count a batch when it has ended.
     ///
     /// @param tables of each partition that it writes to
-    BatchEnd batch(
-            ReplicatedTable[] tables,
-            List<Writing.Part> parts,
-            ClientState client,
-            long begunMicros) {
+    public BatchEnd batch(
+            ReplicatedTable[] tables, List<BatchPart> parts, ClientState client, long begunMicros) {
         return new BatchEnd(tables, parts.getFirst().bound(), parts.size(), client, begunMicros);
     }
 
     /// A batch that is being written.
-    final class BatchEnd {
+    public final class BatchEnd {
         private final ReplicatedTable[] tables;
         private final Statement.Bound first;
         private final int statements;
@@ -206,7 +199,7 @@ final class RequestMeter {
             this.begunMicros = begunMicros;
         }
 
-        void count(int slot) {
+        public void count(int slot) {
             long micros = wallMicros.getAsLong() - begunMicros;
             for (ReplicatedTable table : tables) {
                 RequestMeter.count(slot, table, micros);
@@ -225,12 +218,12 @@ final class RequestMeter {
     /// A conditional write has ended, applied or not.
     ///
     /// @param begunMicros when it came
-    void conditional(int slot, ReplicatedTable table, long begunMicros) {
+    public void conditional(int slot, ReplicatedTable table, long begunMicros) {
         table.counts(slot).add(Measure.CONDITIONAL_WRITE, wallMicros.getAsLong() - begunMicros);
     }
 
     /// A transaction has committed; it counts as an LWT of its first table.
-    void transaction(
+    public void transaction(
             ReplicatedTable table, Statement.Bound bound, Request request, long begunMicros) {
         conditional(Counts.SHARED_SLOT, table, begunMicros);
         request.elapsedMicros = wallMicros.getAsLong() - begunMicros;
@@ -246,7 +239,7 @@ final class RequestMeter {
     }
 
     /// Tells whoever samples partitions of a write.
-    void sample(ReplicatedTable table, ByteWriter partitionKey, int bytes) {
+    public void sample(ReplicatedTable table, ByteWriter partitionKey, int bytes) {
         TopPartitions.Sample sample = top.running();
         if (sample != null) {
             sample.write(table.id(), partitionKey.array(), 0, partitionKey.length(), bytes);

@@ -11,7 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Where the schema comes from and where changes of it go. Any thread calls.
+/// Supplies the current schema and applies schema changes. Any thread.
 public interface SchemaAuthority {
     /// The newest schema; a request takes it once and keeps it.
     Schema current();

@@ -25,7 +25,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A statement bound to a schema. Immutable.
-sealed interface Statement {
+public sealed interface Statement {
     /// What clients are told of the columns it returns; null if it returns no rows.
     default @Nullable ResultMetadata resultMetadata() {
         return null;
@@ -65,11 +65,38 @@ sealed interface Statement {
 
     /// INSERT, UPDATE or DELETE.
     ///
-    /// @param applied what clients are told of a conditional one that was applied; null of all others
-    record Write(ModificationPlan plan, ReplicatedTable table, @Nullable Applied applied)
+    /// @param applied the result of a conditional write that was applied; null for other writes
+    /// @param isDirect whether it writes one partition and needs no read, lock or transaction
+    record Write(
+            ModificationPlan plan,
+            ReplicatedTable table,
+            @Nullable Applied applied,
+            WriteRoute route,
+            boolean isDirect)
             implements Statement {
+        static Write of(ModificationPlan plan, ReplicatedTable table, @Nullable Applied applied) {
+            boolean isDirect =
+                    plan.isOnePartition()
+                            && plan.condition() == null
+                            && !readsFirst(plan, table)
+                            && !table.isTransactional();
+            return new Write(plan, table, applied, WriteRoute.of(plan), isDirect);
+        }
+
+        public boolean isConditional() {
+            return plan.condition() != null;
+        }
+
+        public boolean isCounter() {
+            return route == WriteRoute.COUNTER;
+        }
+
         /// Whether it reads before it writes, apart from its conditions: for a list operation, or for row images.
         public boolean readsFirst() {
+            return readsFirst(plan, table);
+        }
+
+        private static boolean readsFirst(ModificationPlan plan, ReplicatedTable table) {
             return plan.readsFirst() || table.changeFeed().hasImages();
         }
     }
@@ -112,7 +139,12 @@ sealed interface Statement {
     /// DDL, planned anew each time.
     ///
     /// @param keyspace that was in use when the statement was bound, not when it is executed
-    record Definition(SchemaStatement statement, @Nullable String keyspace) implements Statement {}
+    record Definition(SchemaStatement statement, @Nullable String keyspace) implements Statement {
+        /// That takes too long for an event loop.
+        boolean compilesFunction() {
+            return statement instanceof SchemaStatement.CreateFunction;
+        }
+    }
 
     /// `RESTORE TABLE`
     record Restore(RestoreStatement statement) implements Statement {}

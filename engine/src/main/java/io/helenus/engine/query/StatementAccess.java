@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The permissions of a bound statement. Every [Statement.Bound] has them, so no statement can be bound without
 /// declaring what it needs. Any thread.
-final class StatementAccess {
+public final class StatementAccess {
     private final Requirement requirement;
     private final @Nullable Masked masked;
 

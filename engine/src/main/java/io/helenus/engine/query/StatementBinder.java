@@ -66,7 +66,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Text to bound statement: parses, and binds to one schema. One thread at a time.
+/// Parses a statement and binds it to one schema. One thread at a time.
 final class StatementBinder {
     private static final String PARSED = "the parsed statement";
 
@@ -292,7 +292,7 @@ final class StatementBinder {
     /// The table whose current values a failed condition returns; null without conditions.
     private static @Nullable TableSchema returnedTable(List<Statement.Write> writes) {
         for (Statement.Write write : writes) {
-            if (write.plan().condition() != null) {
+            if (write.isConditional()) {
                 return write.plan().table();
             }
         }
@@ -388,7 +388,7 @@ final class StatementBinder {
             throw CqlException.invalid("Cannot directly modify a materialized view");
         }
         Applied applied = plan.condition() == null ? null : new Applied(table, masks(table));
-        return new Statement.Write(plan, served(table), applied);
+        return Statement.Write.of(plan, served(table), applied);
     }
 
     private ReplicatedTable served(TableSchema table) {
@@ -438,15 +438,12 @@ final class StatementBinder {
             writes.add(write);
             requirements.add(requirement(write, binder));
         }
-        if (writes.stream().anyMatch(write -> write.plan().condition() != null)) {
+        if (writes.stream().anyMatch(Statement.Write::isConditional)) {
             refuseInOnClustering(batch, writes);
         }
-        int onCounters = 0;
-        for (Statement.Write write : writes) {
-            onCounters += write.plan().table().isCounter() ? 1 : 0;
-        }
+        int onCounters = (int) writes.stream().filter(Statement.Write::isCounter).count();
         if (using.timestamp() != null) {
-            if (writes.stream().anyMatch(write -> write.plan().condition() != null)) {
+            if (writes.stream().anyMatch(Statement.Write::isConditional)) {
                 throw CqlException.invalid("Cannot provide custom timestamp for conditional BATCH");
             }
             if (batch.kind() == Batch.Kind.COUNTER) {

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/// Collects the values of a statement of the node's own, in the order of its markers. One thread.
+/// Collects the bound values of an internal statement, in the order of its markers. One thread.
 final class StatementValues {
     private final ByteWriter out = new ByteWriter(256);
     private final List<Integer> ends = new ArrayList<>();

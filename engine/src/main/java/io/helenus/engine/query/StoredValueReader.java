@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Values as they are stored now. For one statement; on a thread that may wait for a disk.
+/// Reads the stored values that a write depends on. Used by one statement, on a thread that may block.
 public final class StoredValueReader implements StoredValues {
     private final Function<ReadCommand, RowAccess> reads;
     private final ReplicatedTable table;

@@ -8,7 +8,7 @@ import io.helenus.engine.udf.FunctionRuntime;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Finds what stands behind the tables and functions of the schema. Any thread calls.
+/// Resolves the schema's tables and functions to their implementations. Any thread.
 public interface Tables {
     /// The table that computes its rows, or null if they are stored.
     @Nullable VirtualTable virtual(UUID tableId);

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes traces to the tables of `system_traces`, for a day. The session comes after its events: clients take a trace
-/// for complete that says how long it took. Any thread.
+/// Writes traces to `system_traces`, with a TTL of one day. The session row is written after its events, because
+/// clients treat a trace with a duration as complete. Any thread.
 public final class TraceTables {
     private static final Logger LOG = LoggerFactory.getLogger(TraceTables.class);
     private static final int PROTOCOL_VERSION = 5;

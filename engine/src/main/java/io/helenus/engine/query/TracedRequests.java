@@ -18,9 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Traces the requests whose clients want it, and some of the others if an operator does. Any thread; those that are
-/// traced run where they may wait, and are answered when their trace is kept: drivers look for it at once, and only for
-/// some milliseconds.
+/// Traces the requests that ask for it, and a sample of the others if the operator has enabled sampling. Any thread.
+///
+/// A traced request runs on a thread that may block. Its response is sent after the trace is stored, because drivers
+/// read the trace at once and retry only for some milliseconds.
 public final class TracedRequests implements RequestHandler {
     private static final int MAX_VALUE_CHARS = 1000;
 

@@ -1,6 +1,7 @@
 package io.helenus.engine.query;
 
 import io.helenus.engine.budget.Charge;
+import io.helenus.engine.budget.LoopAccount;
 import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.plan.Workspace;
@@ -14,25 +15,28 @@ import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetSocketAddress;
 
-/// Everything that a request needs, kept from one to the next. Used by one thread at a time.
-final class Worker implements AutoCloseable {
+/// The reusable buffers and executors of a request; see [WorkerPool]. One thread at a time.
+public final class Worker implements AutoCloseable {
     private static final long MICROS_PER_SECOND = 1_000_000L;
 
-    final Workspace workspace;
-    final SelectExecution select;
-    final WriteTimes times = new WriteTimes();
-    final ByteWriter mutationBytes = Charge.writer(1024, "a mutation");
-    final MutationWriter mutation = new MutationWriter(mutationBytes);
-    final MutationCollector collector = new MutationCollector();
-    final BatchGuard batches;
+    public final Workspace workspace;
+    public final SelectExecution select;
+    public final WriteTimes times = new WriteTimes();
+    public final ByteWriter mutationBytes = Charge.writer(1024, "a mutation");
+    public final MutationWriter mutation = new MutationWriter(mutationBytes);
+    public final MutationCollector collector = new MutationCollector();
+    public final BatchGuard batches;
+
+    /// Limits one evaluation of an LWT on an event loop.
+    public final LoopAccount loopAccount = new LoopAccount();
 
     /// Where it counts what requests cost.
-    final int slot;
+    public final int slot;
 
     private final BoundValues reordered = new BoundValues();
 
     /// Of stored rows.
-    final ReadExecutor reads;
+    public final ReadExecutor reads;
 
     Worker(
             TimeUuids timeUuids,
@@ -51,7 +55,7 @@ final class Worker implements AutoCloseable {
 
     /// The values in the order of the markers. If they have names, they are copied to [#reordered], until
     /// the next call.
-    BoundValues inOrder(Statement.Bound bound, BoundValues given) {
+    public BoundValues inOrder(Statement.Bound bound, BoundValues given) {
         int count = bound.markers().size();
         if (!given.named()) {
             if (given.count() != count) {
@@ -74,7 +78,7 @@ final class Worker implements AutoCloseable {
 
     /// @param micros that it is now
     /// @return the seconds since 1970 that decide on expiry
-    long startEvaluation(Request request, BoundValues values, long micros) {
+    public long startEvaluation(Request request, BoundValues values, long micros) {
         long now = nowSeconds(request, micros);
         workspace.evaluation.start(values, micros, now);
         workspace.evaluation.functionCalls(request.functionCalls);
@@ -89,7 +93,7 @@ final class Worker implements AutoCloseable {
     }
 
     /// Lets go of what a batch has referred to.
-    void endWrite() {
+    public void endWrite() {
         collector.release();
         workspace.stored = null;
     }

@@ -308,8 +308,6 @@ final class Deferred implements RequestHandler.Completion, Recipient, Runnable {
         loop.account.start();
         try {
             outcome = mine.run(theirs, out, false, this);
-        } catch (BlockNotCachedException e) { // too much for a loop
-            outcome = Outcome.NEEDS_IO;
         } catch (CqlException e) {
             failure = e;
         } catch (OutOfMemoryError e) {

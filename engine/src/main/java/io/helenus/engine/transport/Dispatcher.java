@@ -10,9 +10,11 @@ import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.RequestHandler.BatchEntry;
 import io.helenus.engine.query.RequestHandler.BatchKind;
+import io.helenus.engine.query.RequestHandler.BatchMessage;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.RequestHandler.Prepared;
-import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.engine.query.RequestHandler.Submission;
+import io.helenus.engine.query.RequestHandler.TextQuery;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -236,25 +238,30 @@ final class Dispatcher {
             throw unprepared(in.array(), idAt, idBytes);
         }
         RequestDecoder.readOptions(in, request);
-        ByteWriter body = loop.bodyWriter();
-        Outcome outcome;
-        try {
-            outcome = handler.execute(prepared, request, body, false, loop.spare());
-        } catch (BlockNotCachedException e) { // too much for a loop
-            outcome = Outcome.NEEDS_IO;
+        start(client, request, prepared, true);
+    }
+
+    /// @param onLoop whether the first attempt runs here
+    private void start(Connection client, Request request, Submission submission, boolean onLoop) {
+        if (onLoop) {
+            ByteWriter body = loop.bodyWriter();
+            Outcome outcome = handler.attempt(submission, request, body, false, loop.spare());
+            if (outcome == Outcome.DONE) {
+                sendDone(client, request, body);
+                return;
+            }
+            if (outcome == Outcome.LATER) {
+                later(client, RequestText.of(submission, request));
+                return;
+            }
         }
-        if (outcome == Outcome.DONE) {
-            sendDone(client, request, body);
-        } else if (outcome == Outcome.LATER) {
-            later(client, RequestText.execute(prepared, request));
-        } else {
-            again(
-                    client,
-                    request,
-                    RequestText.execute(prepared, request),
-                    (detached, out, mayWait, later) ->
-                            handler.execute(prepared, detached, out, mayWait, later));
-        }
+        Submission copy = submission instanceof BatchMessage batch ? batch.detach() : submission;
+        again(
+                client,
+                request,
+                RequestText.of(copy, request),
+                (detached, out, mayWait, later) ->
+                        handler.attempt(copy, detached, out, mayWait, later));
     }
 
     /// Into a reused array: it is good until the request's method returns, as all its slices are.
@@ -275,35 +282,7 @@ final class Dispatcher {
     private void query(Connection client, Request request) {
         String text = in.readLongString();
         RequestDecoder.readOptions(in, request);
-        RequestHandler mine = handler;
-        if (!runsOnLoop(text)) {
-            again(
-                    client,
-                    request,
-                    RequestText.query(text, request),
-                    (detached, out, mayWait, later) ->
-                            mine.query(text, detached, out, mayWait, later));
-            return;
-        }
-        ByteWriter body = loop.bodyWriter();
-        Outcome outcome;
-        try {
-            outcome = mine.query(text, request, body, false, loop.spare());
-        } catch (BlockNotCachedException e) { // too much for a loop
-            outcome = Outcome.NEEDS_IO;
-        }
-        if (outcome == Outcome.DONE) {
-            sendDone(client, request, body);
-        } else if (outcome == Outcome.LATER) {
-            later(client, RequestText.query(text, request));
-        } else {
-            again(
-                    client,
-                    request,
-                    RequestText.query(text, request),
-                    (detached, out, mayWait, later) ->
-                            mine.query(text, detached, out, mayWait, later));
-        }
+        start(client, request, new TextQuery(text), runsOnLoop(text));
     }
 
     /// Reads, writes and USE start on the loop; what changes the schema, is long or begins with a
@@ -354,33 +333,7 @@ final class Dispatcher {
             textChars += text == null ? 0 : text.length();
         }
         RequestDecoder.readBatchOptions(in, request);
-        if (textChars <= LOOP_TEXT_CHARS_MAX) {
-            ByteWriter body = loop.bodyWriter();
-            Outcome outcome;
-            try {
-                outcome = handler.batch(kind, entries, request, body, false, loop.spare());
-            } catch (BlockNotCachedException e) { // too much for a loop
-                outcome = Outcome.NEEDS_IO;
-            }
-            if (outcome == Outcome.DONE) {
-                sendDone(client, request, body);
-                return;
-            }
-            if (outcome == Outcome.LATER) {
-                later(client, RequestText.batch(entries, request));
-                return;
-            }
-        }
-        List<BatchEntry> copies = new ArrayList<>(count);
-        for (BatchEntry entry : entries) {
-            copies.add(new BatchEntry(entry.text(), entry.prepared(), entry.values().detach()));
-        }
-        again(
-                client,
-                request,
-                RequestText.batch(copies, request),
-                (detached, out, mayWait, later) ->
-                        handler.batch(kind, copies, detached, out, mayWait, later));
+        start(client, request, new BatchMessage(kind, entries), textChars <= LOOP_TEXT_CHARS_MAX);
     }
 
     private BatchEntry readEntry(int index, int version) {

@@ -4,7 +4,10 @@ import io.helenus.cql.PasswordRedaction;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.BatchEntry;
+import io.helenus.engine.query.RequestHandler.BatchMessage;
 import io.helenus.engine.query.RequestHandler.Prepared;
+import io.helenus.engine.query.RequestHandler.Submission;
+import io.helenus.engine.query.RequestHandler.TextQuery;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
@@ -17,7 +20,16 @@ final class RequestText {
 
     private RequestText() {}
 
-    static Supplier<String> query(String text, Request request) {
+    static Supplier<String> of(Submission submission, Request request) {
+        if (submission instanceof Prepared prepared) {
+            return execute(prepared, request);
+        }
+        return submission instanceof BatchMessage batch
+                ? batch(batch.entries(), request)
+                : query(((TextQuery) submission).text(), request);
+    }
+
+    private static Supplier<String> query(String text, Request request) {
         int pageSize = request.pageSize > 0 ? request.pageSize : NO_PAGES;
         ConsistencyLevel consistency = request.consistency;
         return () ->
@@ -29,14 +41,14 @@ final class RequestText {
         return () -> "PREPARE " + PasswordRedaction.redact(text);
     }
 
-    static Supplier<String> execute(Prepared prepared, Request request) {
+    private static Supplier<String> execute(Prepared prepared, Request request) {
         ConsistencyLevel consistency = request.consistency;
         return () ->
                 "EXECUTE %s with %d values at consistency %s"
                         .formatted(id(prepared), prepared.markerCount(), consistency);
     }
 
-    static Supplier<String> batch(List<BatchEntry> entries, Request request) {
+    private static Supplier<String> batch(List<BatchEntry> entries, Request request) {
         ConsistencyLevel consistency = request.consistency;
         int[] values = new int[entries.size()];
         for (int i = 0; i < values.length; i++) {

@@ -78,14 +78,11 @@ public final class ModificationAnalyzer {
     private @Nullable ValueTerm timestamp(Using using) {
         return using.timestamp() == null
                 ? null
-                : binder.bind(
-                        using.timestamp(), spec("[timestamp]", ModificationPlan.TIMESTAMP_TYPE));
+                : binder.bind(using.timestamp(), spec("[timestamp]", NativeType.BIGINT));
     }
 
     private @Nullable ValueTerm ttl(Using using) {
-        return using.ttl() == null
-                ? null
-                : binder.bind(using.ttl(), spec("[ttl]", ModificationPlan.TTL_TYPE));
+        return using.ttl() == null ? null : binder.bind(using.ttl(), spec("[ttl]", NativeType.INT));
     }
 
     private @Nullable ValueTerm context(Using using) {

@@ -3,11 +3,9 @@ package io.helenus.engine.query.plan;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
-import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
-import io.helenus.engine.types.NativeType;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -19,8 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// What an INSERT, UPDATE or DELETE writes. Immutable; executing it fills mutations and touches no
 /// storage.
 public final class ModificationPlan {
-    /// Twenty years, as in Cassandra.
-    static final int TTL_MAX = 20 * 365 * 24 * 60 * 60;
 
     private static final byte[] STATIC_POSITION = {RowKeys.POSITION_STATIC};
 
@@ -322,7 +318,7 @@ public final class ModificationPlan {
     private void setTimes(
             Workspace workspace, long requestTimestamp, long nowSeconds, WriteTimes times) {
         times.set(
-                timestamp(workspace, requestTimestamp),
+                WriteTimes.timestamp(timestamp, workspace, requestTimestamp),
                 ttl(workspace),
                 nowSeconds,
                 isTransactional);
@@ -544,62 +540,7 @@ public final class ModificationPlan {
         return liveness || spelled || row.count() > 0;
     }
 
-    private long timestamp(Workspace workspace, long requestTimestamp) {
-        if (timestamp == null) {
-            return requestTimestamp;
-        }
-        Slice slice = workspace.slice;
-        timestamp.evaluate(workspace.evaluation, slice);
-        if (slice.isUnset()) {
-            return requestTimestamp;
-        }
-        if (slice.length() != Long.BYTES) {
-            throw CqlException.invalid(
-                    slice.isNull() ? "Invalid null value of timestamp" : "Invalid timestamp value");
-        }
-        long value = ByteWriter.getLong(slice.array(), slice.offset());
-        checkTimestamp(value);
-        return value;
-    }
-
-    /// The least one is taken as a sign for "none".
-    public static void checkTimestamp(long timestamp) {
-        if (timestamp == Long.MIN_VALUE) {
-            throw CqlException.invalid(
-                    "Out of bound timestamp, must be in [%d, %d]"
-                            .formatted(Long.MIN_VALUE + 1, Long.MAX_VALUE));
-        }
-    }
-
     private int ttl(Workspace workspace) {
-        int defaultTtl = table.options().defaultTimeToLive();
-        if (ttl == null) {
-            return defaultTtl;
-        }
-        Slice slice = workspace.slice;
-        ttl.evaluate(workspace.evaluation, slice);
-        if (slice.isUnset()) {
-            return defaultTtl;
-        }
-        if (slice.isNull()) {
-            return 0;
-        }
-        if (slice.length() != Integer.BYTES) {
-            throw CqlException.invalid("Invalid TTL value");
-        }
-        int seconds = ByteWriter.getInt(slice.array(), slice.offset());
-        if (seconds < 0) {
-            throw CqlException.invalid("A TTL must be greater or equal to 0, but was " + seconds);
-        }
-        if (seconds > TTL_MAX) {
-            throw CqlException.invalid(
-                    "ttl is too large. requested (%d) maximum (%d)".formatted(seconds, TTL_MAX));
-        }
-        return seconds;
+        return WriteTimes.ttl(ttl, workspace, table.options().defaultTimeToLive());
     }
-
-    /// Types of USING's values.
-    static final NativeType TIMESTAMP_TYPE = NativeType.BIGINT;
-
-    static final NativeType TTL_TYPE = NativeType.INT;
 }

@@ -1,8 +1,6 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.coordinator.request.RequestDeadline;
-import io.helenus.engine.error.CqlException;
-import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.fairness.ReadSlot;
 import io.helenus.engine.query.Recipient;
 
@@ -51,17 +49,12 @@ final class ReadBudget {
 
     /// Lets other reads run. Off the event loops only.
     ///
-    /// @throws CqlException if the client has disconnected or the request's deadline has passed
+    /// Throws like [Recipient#requireWaiting].
     @SuppressWarnings("ThreadPriorityCheck") // about platform threads
     void checkpoint() {
-        if (recipient.hasLeft()) {
-            throw new CqlException(ErrorCode.SERVER_ERROR, "The client has left");
-        }
+        recipient.requireWaiting(null); // before it queues for a slot again
         ReadSlot.checkpoint();
-        RequestDeadline deadline = RequestDeadline.current();
-        if (deadline != null) {
-            long _ = deadline.requireTimeLeft();
-        }
+        recipient.requireWaiting(RequestDeadline.current());
         if (Thread.currentThread().isVirtual()) {
             Thread.yield(); // else it has a processor for itself until it waits
         }

@@ -1,5 +1,5 @@
 /// Applies the limits that belong to one request: `USING TIMEOUT`, and the timeout and quota of its service level.
-/// `QueryProcessor` calls [io.helenus.engine.query.timeout.RequestLimits], on any thread.
+/// `RequestAdmission` calls [io.helenus.engine.query.timeout.RequestLimits], on any thread.
 ///
 /// | request | its timeout |
 /// |---|---|

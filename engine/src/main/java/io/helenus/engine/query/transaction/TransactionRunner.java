@@ -67,12 +67,6 @@ public final class TransactionRunner {
             Request request,
             Buffers buffers,
             ByteWriter body) {
-        if (request.pagingState != null) {
-            throw CqlException.invalid("A transaction has one page and takes no paging state");
-        }
-        if (request.guardrails != null && !plan.writes().isEmpty()) {
-            request.guardrails.writeAt(request.consistency);
-        }
         boolean skipMetadata = request.skipMetadata;
         byte[] knownMetadata = request.resultMetadataId;
         request.skipMetadata = true;

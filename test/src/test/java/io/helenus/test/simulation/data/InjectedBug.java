@@ -242,7 +242,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "an LWT is not later than the rows it read",
-                                "query/BatchRun.java",
+                                "query/write/BatchRun.java",
                                 ": Math.max(Math.max(clock.next(), least), latest + 1);",
                                 ": clock.next();")),
                 new SeededBug(

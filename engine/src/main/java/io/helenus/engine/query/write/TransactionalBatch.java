@@ -1,4 +1,4 @@
-package io.helenus.engine.query;
+package io.helenus.engine.query.write;
 
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.RowAccess;
@@ -7,8 +7,11 @@ import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.PaxosKey;
 import io.helenus.engine.placement.ReplicatedTable;
-import io.helenus.engine.query.Writing.Part;
+import io.helenus.engine.query.BatchPart;
+import io.helenus.engine.query.Statement;
+import io.helenus.engine.query.Worker;
 import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.transaction.Participant;
 import io.helenus.engine.transaction.Snapshot;
 import io.helenus.engine.transaction.Transaction;
@@ -40,9 +43,9 @@ final class TransactionalBatch implements Transaction {
         this.batch = batch;
         batch.parts().forEach(TransactionalBatch::check);
         run = new BatchRun(shared, worker, batch);
-        byte[] ofConditions = batch.isConditional() ? run.decision().partition() : null;
+        byte[] ofConditions = batch.isConditional() ? run.conditions().partition() : null;
         Map<PaxosKey, Written> written = new LinkedHashMap<>();
-        for (Part part : batch.parts()) {
+        for (BatchPart part : batch.parts()) {
             ReplicatedTable table = part.write().table();
             ModificationPlan plan = part.write().plan();
             worker.startEvaluation(
@@ -67,7 +70,7 @@ final class TransactionalBatch implements Transaction {
                 participants.add(Participant.writing(each.table(), key.partition(), each.rows())));
     }
 
-    private static void check(Part part) {
+    private static void check(BatchPart part) {
         ModificationPlan plan = part.write().plan();
         if (!part.write().table().isTransactional()) {
             throw CqlException.invalid(
@@ -115,10 +118,10 @@ final class TransactionalBatch implements Transaction {
         run = run.anew();
         isApplied = true;
         if (batch.isConditional()) {
-            Decision decision = run.decision();
-            RowAccess rows = snapshot.open(decision.rows());
+            LwtConditions conditions = run.conditions();
+            RowAccess rows = snapshot.open(conditions.rows());
             ByteWriter refusal = new ByteWriter();
-            isApplied = run.decide(decision, rows, 0, true, refusal);
+            isApplied = run.decide(conditions, rows, 0, true, refusal);
             if (!isApplied) {
                 return new Evaluation(refusal.toArray(), null);
             }

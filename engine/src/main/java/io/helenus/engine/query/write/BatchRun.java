@@ -1,4 +1,4 @@
-package io.helenus.engine.query;
+package io.helenus.engine.query.write;
 
 import io.helenus.engine.capture.ChangeCapture;
 import io.helenus.engine.clock.WriteClock;
@@ -13,11 +13,19 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.horizon.ChangeOrder;
 import io.helenus.engine.metrics.Counts;
 import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.query.BatchKinds;
+import io.helenus.engine.query.BatchPart;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.MutationCollector;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
-import io.helenus.engine.query.Writing.Part;
-import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.RequestMeter;
+import io.helenus.engine.query.Statement;
+import io.helenus.engine.query.StoredValueReader;
+import io.helenus.engine.query.Worker;
+import io.helenus.engine.query.plan.WriteTimes;
 import io.helenus.engine.query.select.Applied;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.ratelimit.PartitionAdmission;
@@ -30,7 +38,8 @@ import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The writes of one batch. All have one timestamp, unless a statement says otherwise. One thread at a time.
+/// One attempt to evaluate the statements of a batch and write their mutations. All have one timestamp, unless a
+/// statement sets its own. One thread at a time.
 final class BatchRun {
     /// What the batches of a node share.
     record Shared(
@@ -82,31 +91,31 @@ final class BatchRun {
     }
 
     /// The conditions, with their values.
-    Decision decision() {
+    LwtConditions conditions() {
         Statement.Write first = batch.parts().getFirst().write();
         first.table().replicas().requireConditional(request.serialConsistency, request.consistency);
-        Decision decision =
-                new Decision(
+        LwtConditions conditions =
+                new LwtConditions(
                         worker, first, request.serialConsistency, batch.kind() != null, decided);
-        for (Part part : batch.parts()) {
+        for (BatchPart part : batch.parts()) {
             BoundValues values = worker.inOrder(part.bound(), part.given());
             worker.workspace.evaluation.start(values, micros, now);
-            decision.add(part.write());
+            conditions.add(part.write());
         }
-        decided = decision.partition();
-        return decision;
+        decided = conditions.partition();
+        return conditions;
     }
 
-    /// @param given see [Decision#decide]
+    /// @param given see [LwtConditions#decide]
     /// @param least timestamp of what is written
     /// @return whether the conditions hold; if not, `body` has the answer
     boolean decide(
-            Decision decision,
+            LwtConditions conditions,
             @Nullable RowAccess given,
             long least,
             boolean mayWait,
             ByteWriter body) {
-        Long latest = decision.decide(given, mayWait, request.protocolVersion, body);
+        Long latest = conditions.decide(given, mayWait, request.protocolVersion, body);
         if (latest == null) {
             return false;
         }
@@ -119,7 +128,7 @@ final class BatchRun {
     }
 
     void addAll() {
-        for (Part part : batch.parts()) {
+        for (BatchPart part : batch.parts()) {
             BoundValues values = worker.inOrder(part.bound(), part.given());
             if (part.bound().statement() instanceof Statement.Batch whole) {
                 useTimestamp(values, whole);
@@ -142,7 +151,7 @@ final class BatchRun {
             throw CqlException.invalid("Invalid null value of timestamp");
         }
         timestamp = ByteWriter.getLong(slice.array(), slice.offset());
-        ModificationPlan.checkTimestamp(timestamp);
+        WriteTimes.checkTimestamp(timestamp);
     }
 
     /// @param partitions of the statement; null to evaluate its keys
@@ -152,7 +161,7 @@ final class BatchRun {
                         ? new StoredValueReader(this::read, write.table(), now)
                         : null;
         if (batch.kind() == null) {
-            Writing.requireReplicas(write, request);
+            WriteExecution.requireReplicas(write, request);
         } else {
             write.table().replicas().requireBatch(request.consistency);
         }
@@ -178,7 +187,7 @@ final class BatchRun {
         BatchKind kind = batch.kind();
         if (kind != null) {
             worker.batches.begin();
-            for (Part part : batch.parts()) {
+            for (BatchPart part : batch.parts()) {
                 worker.batches.writes(part.write().plan().table());
             }
             worker.batches.check(kind, worker.collector, request);
@@ -188,8 +197,7 @@ final class BatchRun {
 
     /// Whether it is on tables of counters: then all of it is.
     private boolean counts() {
-        return !batch.parts().isEmpty()
-                && batch.parts().getFirst().write().plan().table().isCounter();
+        return !batch.parts().isEmpty() && batch.parts().getFirst().write().isCounter();
     }
 
     Outcome write(ByteWriter body, @Nullable Turn turn) {
@@ -204,7 +212,7 @@ final class BatchRun {
             worker.collector.tellSampler(meter);
             Runnable capture = captureCheck(type);
             WriteCompletion waiting =
-                    new BatchWaiting(batch.later(), request, type, turn, answer, capture, counter);
+                    new PendingBatch(batch.later(), request, type, turn, answer, capture, counter);
             if (!write(mutations, waiting)) {
                 return Outcome.LATER;
             }
@@ -270,7 +278,7 @@ final class BatchRun {
         snapshot = before;
         timestamp = before.timestamp(isConditional ? timestamp : clock.next());
         for (int i = 0; i < partitions.size(); i++) {
-            Part part = batch.parts().get(i);
+            BatchPart part = batch.parts().get(i);
             add(part.write(), worker.inOrder(part.bound(), part.given()), partitions.get(i));
         }
         WriteType _ = checked();
@@ -306,22 +314,22 @@ final class BatchRun {
 
     /// What the client is told when all is written. Not to be changed.
     byte[] answer() {
-        for (Part part : batch.parts()) {
+        for (BatchPart part : batch.parts()) {
             Applied applied = part.write().applied();
             if (applied != null) {
                 return applied.answer(request.protocolVersion);
             }
         }
-        return Writing.VOID;
+        return WriteExecution.VOID;
     }
 
-    private static final class BatchWaiting extends WaitingWrite {
+    private static final class PendingBatch extends PendingWrite {
         private final byte[] answer;
         private final Runnable capture;
         private final IntConsumer meter;
 
         /// @param meter counts it in the given slot
-        BatchWaiting(
+        PendingBatch(
                 Completion later,
                 Request request,
                 WriteType type,

@@ -1,11 +1,13 @@
-package io.helenus.engine.query;
+package io.helenus.engine.query.write;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.ConditionalWrite;
 import io.helenus.engine.paxos.PaxosRequest;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.Worker;
+import io.helenus.engine.query.WorkerPool;
 import io.helenus.engine.replica.PartitionLocks.Turn;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
@@ -14,53 +16,52 @@ import io.helenus.sstable.model.ByteWriter;
 import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// A conditional write to rows that other nodes have. It keeps the partition's turn, and a worker of its own, until the
-/// client is told. One thread at a time.
-final class SpreadDecision implements ConditionalWrite {
+/// An LWT on a partition with replicas on other nodes, run through Paxos. It holds the partition lock and its own
+/// [Worker] until it responds. One thread at a time.
+final class ReplicatedLwt implements ConditionalWrite {
     private final BatchRun.Shared shared;
-    private final Writing.Workers workers;
+    private final WorkerPool workers;
     private final BatchRequest batch;
     private final Turn turn;
     private final Worker worker;
     private final ByteWriter body = new ByteWriter();
     private BatchRun run;
-    private @Nullable Decision unused; // of that run
+    private @Nullable LwtConditions unused; // of that run
     private boolean hasEnded;
 
     /// @param batch with bytes of its own
-    SpreadDecision(BatchRun.Shared shared, Writing.Workers workers, BatchRequest batch, Turn turn) {
+    ReplicatedLwt(BatchRun.Shared shared, WorkerPool workers, BatchRequest batch, Turn turn) {
         this.shared = shared;
         this.workers = workers;
         this.batch = batch;
         this.turn = turn;
-        worker = workers.take();
+        worker = workers.take(true);
         run = new BatchRun(shared, worker, batch);
     }
 
     /// @param loop that runs the caller; null to wait here until the client is told
     void begin(@Nullable Executor loop) {
         Request request = batch.request();
-        Decision decision;
+        LwtConditions conditions;
         try {
-            decision = run.decision();
+            conditions = run.conditions();
         } catch (BlockNotCachedException e) { // too much for a loop: the caller starts again
             worker.endWrite();
-            workers.giveBack(worker);
+            workers.giveBack(worker, true);
             throw e;
         } catch (RuntimeException e) {
             failed(e);
             return;
         }
         try {
-            unused = decision;
+            unused = conditions;
             shared.coordinator()
                     .decide(
                             this,
-                            decision.partition(),
-                            decision.rows(),
+                            conditions.partition(),
+                            conditions.rows(),
                             request.serialConsistency,
                             request.consistency,
                             loop);
@@ -71,22 +72,30 @@ final class SpreadDecision implements ConditionalWrite {
 
     @Override
     public @Nullable MutationBatch decide(PaxosRequest paxos, boolean mayWait) {
-        Supplier<Optional<MutationBatch>> step =
-                () -> Optional.ofNullable(evaluate(paxos, mayWait));
-        return (mayWait ? batch.request().charged(step) : Charge.onLoop(step)).orElse(null);
+        if (mayWait) {
+            return batch.request()
+                    .charged(() -> Optional.ofNullable(evaluate(paxos, true)))
+                    .orElse(null);
+        }
+        worker.loopAccount.enter();
+        try {
+            return evaluate(paxos, false);
+        } finally {
+            worker.loopAccount.exit();
+        }
     }
 
     private @Nullable MutationBatch evaluate(PaxosRequest paxos, boolean mayWait) {
-        Decision decision = unused;
+        LwtConditions conditions = unused;
         unused = null;
-        if (decision == null) {
+        if (conditions == null) {
             run = run.anew();
-            decision = run.decision();
+            conditions = run.conditions();
         }
         body.clear();
         try {
             if (!run.decide(
-                    decision, paxos.rows(decision.rows()), paxos.timestamp(), mayWait, body)) {
+                    conditions, paxos.rows(conditions.rows()), paxos.timestamp(), mayWait, body)) {
                 return null;
             }
             paxos.requireCommit();
@@ -127,6 +136,6 @@ final class SpreadDecision implements ConditionalWrite {
         hasEnded = true;
         turn.end();
         worker.endWrite();
-        workers.giveBack(worker);
+        workers.giveBack(worker, true);
     }
 }

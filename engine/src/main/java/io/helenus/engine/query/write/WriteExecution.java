@@ -1,5 +1,6 @@
-package io.helenus.engine.query;
+package io.helenus.engine.query.write;
 
+import io.helenus.engine.auth.Authorizer;
 import io.helenus.engine.capture.ChangeCapture;
 import io.helenus.engine.clock.WriteClock;
 import io.helenus.engine.coordinator.Coordinator;
@@ -8,18 +9,27 @@ import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.metrics.Counts;
 import io.helenus.engine.placement.KeyspaceReplicas;
 import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.query.BatchPart;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.query.RequestMeter;
+import io.helenus.engine.query.Statement;
+import io.helenus.engine.query.Worker;
+import io.helenus.engine.query.WorkerPool;
+import io.helenus.engine.query.WriteRoute;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.plan.SiblingMutation;
 import io.helenus.engine.query.plan.SiblingRules;
 import io.helenus.engine.query.result.ResultKind;
+import io.helenus.engine.query.transaction.TransactionPlan;
+import io.helenus.engine.query.transaction.TransactionRunner;
 import io.helenus.engine.ratelimit.PartitionAdmission;
 import io.helenus.engine.replica.PartitionLocks.Turn;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.SchemaNames;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.siblings.Dot;
 import io.helenus.engine.tracing.Trace;
 import io.helenus.engine.view.update.ViewWriteLimit;
@@ -34,32 +44,27 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out writes: those to one partition, the short way, and those to several or that read first, as
-/// batches. Any thread; what a request needs for itself is in its [Worker].
-final class Writing {
-    /// Lends what a request needs to a thread that may wait for a disk.
-    interface Workers {
-        Worker take();
-
-        void giveBack(Worker worker);
-    }
-
+/// Executes admitted writes: directly if they touch one partition without a read, otherwise as a batch or a
+/// transaction. Any thread; a request's own state is in its [Worker].
+public final class WriteExecution {
     static final byte[] VOID = new ByteWriter(Integer.BYTES).writeInt(ResultKind.VOID).toArray();
 
     /// Statements of a conditional batch that an event loop takes.
     private static final int LOOP_PARTS_MAX = 64;
 
     private final Coordinator coordinator;
-    private final Workers workers;
+    private final WorkerPool workers;
     private final LongSupplier wallMicros;
     private final WriteClock clock;
     private final RequestMeter meter;
     private final PartitionAdmission admission;
     private final BatchRun.Shared runs;
+    private final TransactionRunner transactions;
 
-    Writing(
+    public WriteExecution(
             Coordinator coordinator,
-            Workers workers,
+            Authorizer authorizer,
+            WorkerPool workers,
             LongSupplier wallMicros,
             WriteClock clock,
             RequestMeter meter,
@@ -71,10 +76,11 @@ final class Writing {
         this.meter = meter;
         this.admission = admission;
         runs = new BatchRun.Shared(coordinator, wallMicros, clock, meter, admission);
+        transactions = new TransactionRunner(coordinator, admission, authorizer);
     }
 
-    /// To one partition, without a read.
-    Outcome write(
+    /// Executes a write that [is direct][Statement.Write#isDirect].
+    public Outcome write(
             Worker worker,
             Statement.Bound bound,
             Statement.Write write,
@@ -84,11 +90,8 @@ final class Writing {
             Completion later) {
         ModificationPlan plan = write.plan();
         ReplicatedTable table = write.table();
-        if (request.guardrails != null) {
-            request.guardrails.writeAt(request.consistency);
-        }
         requireReplicas(write, request);
-        if (plan.table().keepsSiblings()) {
+        if (write.route() == WriteRoute.SIBLING) {
             return writeSibling(worker, bound, write, request, values, body, later);
         }
         long timestamp =
@@ -116,9 +119,9 @@ final class Writing {
         if (request.isTraced()) {
             Trace.tell(() -> "Writing to " + plan.table());
         }
-        boolean counts = plan.table().isCounter();
+        boolean counts = write.isCounter();
         WriteType type = counts ? WriteType.COUNTER : WriteType.SIMPLE;
-        WriteCompletion end = new OneWaiting(later, request, type, bound, table, begun);
+        WriteCompletion end = new SingleWrite(later, request, type, bound, table, begun);
         boolean isDone =
                 counts
                         ? coordinator.add(worker.reads, table, worker.mutationBytes, end)
@@ -150,7 +153,7 @@ final class Writing {
                         write.plan(), worker.workspace, epoch, now, worker.times, worker.mutation);
         admission.admitWrite(table, worker.workspace.partitionKey, begun);
         meter.sample(table, worker.workspace.partitionKey, worker.mutationBytes.length());
-        OneWaiting end = new OneWaiting(later, request, WriteType.SIMPLE, bound, table, begun);
+        SingleWrite end = new SingleWrite(later, request, WriteType.SIMPLE, bound, table, begun);
         boolean isDone =
                 write.plan().deletesRows()
                         ? coordinator.write(table, worker.mutationBytes, end)
@@ -168,21 +171,20 @@ final class Writing {
 
     static void requireReplicas(Statement.Write write, Request request) {
         KeyspaceReplicas replicas = write.table().replicas();
-        TableSchema table = write.plan().table();
-        if (table.isCounter()) {
-            replicas.requireCounterWrite(request.consistency, table.name());
+        if (write.isCounter()) {
+            replicas.requireCounterWrite(request.consistency, write.plan().table().name());
         } else {
             replicas.requireWrite(request.consistency);
         }
     }
 
-    private final class OneWaiting extends WaitingWrite {
+    private final class SingleWrite extends PendingWrite {
         private final Statement.Bound bound;
         private final ReplicatedTable table;
         private final ClientState client;
         private final long begunMicros;
 
-        OneWaiting(
+        SingleWrite(
                 Completion later,
                 Request request,
                 WriteType type,
@@ -207,35 +209,13 @@ final class Writing {
         }
     }
 
-    /// One write of a batch, with the values as they were given.
-    record Part(Statement.Write write, Statement.Bound bound, BoundValues given) {
-        boolean isConditional() {
-            return write.plan().condition() != null;
-        }
-
-        /// Whether it depends on what is there.
-        boolean isDependent() {
-            return isConditional() || write.readsFirst();
-        }
-    }
-
-    /// Guardrails do not apply to these, such as the events of a trace.
-    private static boolean isOnSystemTables(List<Part> parts) {
-        for (Part part : parts) {
-            if (!SchemaNames.isSystem(part.write().plan().table().keyspace())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /// @param kind null for a statement that writes to several partitions by itself
-    Outcome batch(
+    public Outcome batch(
             Worker worker,
             Schema schema,
             @Nullable BatchKind kind,
             Request request,
-            List<Part> parts,
+            List<BatchPart> parts,
             ByteWriter body,
             boolean ioAllowed,
             Completion later) {
@@ -243,20 +223,11 @@ final class Writing {
             request.begunMicros = wallMicros.getAsLong();
         }
         BatchRequest batch = new BatchRequest(schema, kind, request, parts, later);
-        if (request.guardrails != null && isOnSystemTables(parts)) {
-            request.guardrails = null;
-        }
-        if (request.guardrails != null) {
-            request.guardrails.writeAt(request.consistency);
-            if (batch.isConditional()) {
-                request.guardrails.writeAt(request.serialConsistency);
-            }
-        }
         if (batch.isTransactional()) {
             return ioAllowed ? runTransaction(worker, batch, body) : Outcome.NEEDS_IO;
         }
         boolean isDependent = false;
-        for (Part part : parts) {
+        for (BatchPart part : parts) {
             SiblingRules.checkInBatch(part.write().plan());
             isDependent |= part.isDependent();
             if (!ioAllowed && part.write().readsFirst()) {
@@ -266,7 +237,7 @@ final class Writing {
         if (isDependent
                 && !ioAllowed
                 && (parts.size() > LOOP_PARTS_MAX
-                        || batch.isSpreadDecision() && later.loop() == null)) {
+                        || batch.isReplicatedLwt() && later.loop() == null)) {
             return Outcome.NEEDS_IO;
         }
         if (!isDependent) {
@@ -292,6 +263,27 @@ final class Writing {
         return Outcome.LATER;
     }
 
+    /// Executes `BEGIN TRANSACTION`, on a thread that may block.
+    public Outcome transact(
+            Worker worker,
+            Statement.Bound bound,
+            TransactionPlan plan,
+            Request request,
+            BoundValues values,
+            ByteWriter body) {
+        long begun = wallMicros.getAsLong();
+        worker.startEvaluation(request, values, begun);
+        var buffers =
+                new TransactionRunner.Buffers(worker.workspace, worker.select, worker.collector);
+        try {
+            transactions.run(plan, bound.text(), bound.schema().epoch(), request, buffers, body);
+        } finally {
+            worker.endWrite();
+        }
+        meter.transaction(plan.tables().getFirst(), bound, request, begun);
+        return Outcome.DONE;
+    }
+
     private Outcome runTransaction(Worker worker, BatchRequest batch, ByteWriter body) {
         try {
             new TransactionalBatch(runs, worker, batch).execute(body);
@@ -305,8 +297,8 @@ final class Writing {
     }
 
     /// Admits an LWT before it queues for the partition lock. [BatchRun] admits all other batches.
-    private void admitConditional(Worker worker, Request request, List<Part> parts) {
-        for (Part part : parts) {
+    private void admitConditional(Worker worker, Request request, List<BatchPart> parts) {
+        for (BatchPart part : parts) {
             if (part.isConditional() && !request.isPartitionAdmitted) {
                 long micros = request.begunMicros;
                 worker.startEvaluation(request, worker.inOrder(part.bound(), part.given()), micros);
@@ -318,10 +310,10 @@ final class Writing {
     }
 
     /// The partitions in which something is read.
-    private long[] tokens(Worker worker, Request request, List<Part> parts) {
+    private long[] tokens(Worker worker, Request request, List<BatchPart> parts) {
         long micros = wallMicros.getAsLong();
         long[] tokens = {};
-        for (Part part : parts) {
+        for (BatchPart part : parts) {
             if (part.isDependent()) {
                 worker.startEvaluation(request, worker.inOrder(part.bound(), part.given()), micros);
                 long[] more = part.write().plan().tokens(worker.workspace);
@@ -335,7 +327,7 @@ final class Writing {
 
     /// Its turn has come, on a thread of its own.
     private void runLater(BatchRequest batch, Turn turn) {
-        Worker worker = workers.take();
+        Worker worker = workers.take(true);
         try {
             ByteWriter body = new ByteWriter();
             if (batch.request().charged(() -> run(worker, batch, body, turn, true))
@@ -345,7 +337,7 @@ final class Writing {
         } catch (RuntimeException e) {
             batch.failed(e);
         } finally {
-            workers.giveBack(worker);
+            workers.giveBack(worker, true);
         }
     }
 
@@ -358,14 +350,14 @@ final class Writing {
             boolean ioAllowed) {
         Outcome outcome = Outcome.DONE;
         try {
-            if (turn != null && batch.isSpreadDecision()) {
+            if (turn != null && batch.isReplicatedLwt()) {
                 Executor loop = ioAllowed ? null : batch.later().loop();
-                new SpreadDecision(runs, workers, batch.detach(), turn).begin(loop);
+                new ReplicatedLwt(runs, workers, batch.detach(), turn).begin(loop);
                 outcome = Outcome.LATER;
                 return outcome;
             }
             BatchRun run = new BatchRun(runs, worker, batch);
-            if (batch.isConditional() && !run.decide(run.decision(), null, 0, ioAllowed, body)) {
+            if (batch.isConditional() && !run.decide(run.conditions(), null, 0, ioAllowed, body)) {
                 run.countConditional(worker.slot);
                 return outcome;
             }

@@ -1,4 +1,4 @@
-package io.helenus.engine.query;
+package io.helenus.engine.query.write;
 
 import io.helenus.engine.coordinator.request.ClientErrors;
 import io.helenus.engine.coordinator.request.ReplicaClient;
@@ -8,9 +8,13 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.placement.KeyspaceReplicas;
 import io.helenus.engine.placement.RequestTimeouts;
+import io.helenus.engine.query.BatchKinds;
+import io.helenus.engine.query.BatchPart;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
-import io.helenus.engine.query.Writing.Part;
+import io.helenus.engine.query.WriteRoute;
 import io.helenus.engine.replica.PartitionLocks;
 import io.helenus.engine.schema.Schema;
 import java.util.ArrayList;
@@ -19,19 +23,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes that are asked for together, with all that is needed to do them.
+/// The writes of one request, with its options and completion.
 ///
-/// @param kind null for a statement that is no batch
+/// @param kind null for a single statement
 record BatchRequest(
         Schema schema,
         @Nullable BatchKind kind,
         Request request,
-        List<Part> parts,
+        List<BatchPart> parts,
         Completion later) {
     private static final Logger LOG = LoggerFactory.getLogger(BatchRequest.class);
 
     boolean isConditional() {
-        for (Part part : parts) {
+        for (BatchPart part : parts) {
             if (part.isConditional()) {
                 return true;
             }
@@ -40,17 +44,16 @@ record BatchRequest(
     }
 
     boolean isTransactional() {
-        for (Part part : parts) {
-            if (part.write().table().isTransactional()
-                    && !part.write().plan().isIdempotentWrite()) {
+        for (BatchPart part : parts) {
+            if (part.write().route() == WriteRoute.TRANSACTIONAL) {
                 return true;
             }
         }
         return false;
     }
 
-    /// Whether several nodes have to decide on it.
-    boolean isSpreadDecision() {
+    /// Whether it is an LWT that needs Paxos among several nodes.
+    boolean isReplicatedLwt() {
         return isConditional() && !parts.getFirst().write().table().replicas().areHereOnly();
     }
 
@@ -96,17 +99,19 @@ record BatchRequest(
     }
 
     BatchRequest detach() {
-        List<Part> copies = new ArrayList<>(parts.size());
+        List<BatchPart> copies = new ArrayList<>(parts.size());
         BoundValues given = parts.getFirst().given();
         BoundValues copy = given.detach();
-        for (Part part : parts) {
+        for (BatchPart part : parts) {
             if (part.given() != given) { // all parts of a batch that is one statement have the same
                 given = part.given();
                 copy = given.detach();
             }
-            copies.add(new Part(part.write(), part.bound(), copy));
+            copies.add(new BatchPart(part.write(), part.bound(), copy));
         }
         Request detached = request.detach();
+        // No transport runs this copy again, and the recipient waits for `later`.
+        detached.recipient = request.recipient;
         request.warnings().forEach(detached::warn);
         return new BatchRequest(schema, kind, detached, copies, later);
     }

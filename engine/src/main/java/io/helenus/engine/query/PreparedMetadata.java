@@ -7,9 +7,9 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// What clients are told of a statement when they prepare it, and go by from then on: how to read its rows
-/// and how to write its values. Both as ids, so that it can be compared, also after a restart. Immutable.
-final class ToldMetadata {
+/// Ids of the result metadata and the marker metadata that a PREPARE returns. Comparing them detects a change, also
+/// across a restart. Immutable.
+final class PreparedMetadata {
     /// In place of both where not all clients were told the same.
     static final byte[] DIFFERENT = {};
 
@@ -20,15 +20,15 @@ final class ToldMetadata {
     private final byte[] result;
     private final byte[] markers;
 
-    private ToldMetadata(byte[] result, byte[] markers) {
+    private PreparedMetadata(byte[] result, byte[] markers) {
         this.result = result;
         this.markers = markers;
     }
 
-    static ToldMetadata of(Statement.Bound bound) {
+    static PreparedMetadata of(Statement.Bound bound) {
         ByteWriter out = new ByteWriter(256);
         writeMarkers(out, bound, NEWEST_VERSION);
-        return new ToldMetadata(resultId(bound), ResultMetadata.md5(out.toArray()));
+        return new PreparedMetadata(resultId(bound), ResultMetadata.md5(out.toArray()));
     }
 
     private static byte[] resultId(Statement.Bound bound) {
@@ -57,11 +57,11 @@ final class ToldMetadata {
         return new ByteWriter(2 * ID_BYTES).writeBytes(result).writeBytes(markers).toArray();
     }
 
-    boolean hasResultOf(ToldMetadata other) {
+    boolean hasResultOf(PreparedMetadata other) {
         return Arrays.equals(result, other.result);
     }
 
-    boolean hasMarkersOf(ToldMetadata other) {
+    boolean hasMarkersOf(PreparedMetadata other) {
         return Arrays.equals(markers, other.markers);
     }
 
@@ -70,15 +70,16 @@ final class ToldMetadata {
     ///
     /// @param now what they would be told now
     /// @return null if they were not told the same
-    static @Nullable ToldMetadata of(byte[] saved, ToldMetadata now, Statement.Bound bound) {
+    static @Nullable PreparedMetadata of(
+            byte[] saved, PreparedMetadata now, Statement.Bound bound) {
         if (saved.length == 2 * ID_BYTES) {
-            return new ToldMetadata(
+            return new PreparedMetadata(
                     Arrays.copyOf(saved, ID_BYTES),
                     Arrays.copyOfRange(saved, ID_BYTES, saved.length));
         }
         boolean isResultOnly = saved.length == ID_BYTES;
-        return isResultOnly && bound.markers().stream().noneMatch(ToldMetadata::hasUserType)
-                ? new ToldMetadata(saved, now.markers)
+        return isResultOnly && bound.markers().stream().noneMatch(PreparedMetadata::hasUserType)
+                ? new PreparedMetadata(saved, now.markers)
                 : null;
     }
 

@@ -1,4 +1,4 @@
-package io.helenus.engine.query;
+package io.helenus.engine.query.write;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.PositionRange;
@@ -6,6 +6,8 @@ import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.query.Statement;
+import io.helenus.engine.query.Worker;
 import io.helenus.engine.query.plan.ColumnCondition;
 import io.helenus.engine.query.plan.IfClause;
 import io.helenus.engine.query.plan.ModificationPlan;
@@ -26,9 +28,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Whether the conditions of a write hold: of one statement, or of all statements of a batch, which are about one
-/// partition. Made in the partition's turn, for one request.
-final class Decision {
+/// Evaluates the `IF` clauses of one statement, or of all statements of a batch, which must name one partition. Used
+/// by one request, while it holds the partition lock.
+final class LwtConditions {
     /// The IF of one statement, with its values.
     private static final class Bound {
         final IfClause clause;
@@ -75,7 +77,7 @@ final class Decision {
     /// @param first statement
     /// @param serial level at which it is decided
     /// @param earlier the [#partition] of an earlier attempt, which stays whatever functions in the key say now; null for none
-    Decision(
+    LwtConditions(
             Worker worker,
             Statement.Write first,
             ConsistencyLevel serial,

@@ -1,17 +1,18 @@
-package io.helenus.engine.query;
+package io.helenus.engine.query.write;
 
 import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.replica.PartitionLocks.Turn;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Tells the client when a write that could not be finished at once is done.
-abstract class WaitingWrite extends WriteCompletion {
+/// Responds to the client when an asynchronous write completes.
+abstract class PendingWrite extends WriteCompletion {
     private final Completion later;
     private final List<String> warnings;
     private List<String> addedWarnings = List.of(); // published by the end of the write
@@ -19,7 +20,7 @@ abstract class WaitingWrite extends WriteCompletion {
     private final @Nullable RequestDeadline deadline;
 
     /// @param turn that ends with the write
-    WaitingWrite(Completion later, Request request, WriteType type, @Nullable Turn turn) {
+    PendingWrite(Completion later, Request request, WriteType type, @Nullable Turn turn) {
         super(request.consistency, type);
         this.later = later;
         this.turn = turn;
@@ -54,7 +55,7 @@ abstract class WaitingWrite extends WriteCompletion {
 
     /// What the client is told when it is done.
     byte[] answer() {
-        return Writing.VOID.clone();
+        return WriteExecution.VOID.clone();
     }
 
     @Override
