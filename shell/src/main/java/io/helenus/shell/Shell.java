@@ -44,8 +44,6 @@ public final class Shell {
     /// No connection, or nothing to read statements from.
     public static final int FAILED = 1;
 
-    public static final int WRONG_COMMAND_LINE = 2;
-
     /// Of `-e`, `-f` and standard input.
     public static final int STATEMENT_FAILED = 2;
 

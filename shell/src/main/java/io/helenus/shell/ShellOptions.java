@@ -105,29 +105,6 @@ public record ShellOptions(
                 Cqlshrc.EMPTY);
     }
 
-    /// The same, but running these statements instead of reading any.
-    public ShellOptions withExecute(String cql) {
-        return new ShellOptions(
-                host,
-                port,
-                keyspace,
-                username,
-                password,
-                tls,
-                cql,
-                null,
-                connectTimeout,
-                requestTimeout,
-                color,
-                forceTerminal,
-                encoding,
-                inputEncoding,
-                protocolVersion,
-                debug,
-                cqlVersion,
-                configuration);
-    }
-
     /// How long a trace is waited for.
     public Duration traceWait() {
         return traceWait(configuration);

@@ -198,18 +198,6 @@ public final class SSTableMetadata {
                 && RowKeys.compare(key, offset, length, lastKey, 0, lastKey.length) <= 0;
     }
 
-    /// Whether keys from `start` (inclusive) up to `end` (exclusive) may be in the file.
-    public boolean intersects(
-            byte[] start,
-            int startOffset,
-            int startLength,
-            byte[] end,
-            int endOffset,
-            int endLength) {
-        return RowKeys.compare(start, startOffset, startLength, lastKey, 0, lastKey.length) <= 0
-                && RowKeys.compare(end, endOffset, endLength, firstKey, 0, firstKey.length) > 0;
-    }
-
     /// Whether a part of one partition may have an entry or a deletion here, going by the least and
     /// greatest position in all partitions of the file. Of static content this knows nothing.
     ///

@@ -42,7 +42,6 @@ import java.util.Arrays;
 /// they reach from there, find all chunks in place.
 final class StripeMemory {
     static final int PARTITION_WORDS = 8;
-    static final int ENTRY_WORDS = 2;
     static final int ROWS_ONE = 1;
     static final int VERSION_HEADER_BYTES = 16;
 
