@@ -126,15 +126,8 @@ public final class ArchiveDirectory {
     }
 
     private void replace(String name, ByteBuffer envelope) throws IOException {
-        Path temporary = directory.resolve(name + ".tmp");
         files.createDirectories(directory);
-        files.delete(temporary);
-        try (BlockFile file = files.create(temporary)) {
-            file.write(envelope);
-            file.force();
-        }
-        files.move(temporary, directory.resolve(name));
-        files.forceDirectory(directory);
+        files.replace(directory.resolve(name), envelope);
     }
 
     /// Keeps SSTables until their upload, through compactions and restarts.

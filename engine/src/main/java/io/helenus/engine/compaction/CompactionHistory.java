@@ -121,13 +121,7 @@ final class CompactionHistory {
         for (Completed entry : kept.reversed()) {
             write(entry, all);
         }
-        Path temporary = path.resolveSibling(FILE_NAME + ".tmp");
-        files.delete(temporary);
-        try (BlockFile file = files.create(temporary)) {
-            file.write(ByteBuffer.wrap(all.array(), 0, all.length()));
-            file.force();
-        }
-        files.move(temporary, path);
+        files.replaceWithoutDirectorySync(path, ByteBuffer.wrap(all.array(), 0, all.length()));
         fileBytes = all.length();
     }
 

@@ -52,14 +52,9 @@ record KeyIndex(StorageFiles files, Path directory) {
         }
         StringBuilder text = new StringBuilder();
         sources.forEach((id, source) -> text.append(id).append(' ').append(source).append('\n'));
-        Path temporary = directory.resolve(NAME + ".tmp");
         files.createDirectories(directory);
-        files.delete(temporary);
-        try (BlockFile file = files.create(temporary)) {
-            file.write(ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
-            file.force();
-        }
-        files.move(temporary, directory.resolve(NAME));
-        files.forceDirectory(directory);
+        files.replace(
+                directory.resolve(NAME),
+                ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 }

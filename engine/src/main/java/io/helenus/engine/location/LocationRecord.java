@@ -68,13 +68,8 @@ public record LocationRecord(StorageFiles files, Path dataDirectory) {
         }
         StringBuilder text = new StringBuilder();
         ids.forEach((name, each) -> text.append(each).append(' ').append(name).append('\n'));
-        Path temporary = dataDirectory.resolve(NAME + ".tmp");
-        files.delete(temporary);
-        try (BlockFile file = files.create(temporary)) {
-            file.write(ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
-            file.force();
-        }
-        files.move(temporary, dataDirectory.resolve(NAME));
-        files.forceDirectory(dataDirectory);
+        files.replace(
+                dataDirectory.resolve(NAME),
+                ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8)));
     }
 }

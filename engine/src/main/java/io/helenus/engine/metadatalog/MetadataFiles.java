@@ -18,10 +18,17 @@ public interface MetadataFiles {
 
     /// Replaces the content of a file atomically and durably.
     default void replace(String name, byte[] content) throws IOException {
+        delete(name + ".tmp"); // left by a crash
+        replace(name, file -> file.write(ByteBuffer.wrap(content), 0));
+    }
+
+    /// The same for content in several parts.
+    ///
+    /// @param content writes `NAME.tmp`, and must truncate it first: a crash may have left one
+    default void replace(String name, FileContent content) throws IOException {
         String temporary = name + ".tmp";
-        delete(temporary); // of a process that ended while it wrote it
         try (MetadataFile file = open(temporary)) {
-            file.write(ByteBuffer.wrap(content), 0);
+            content.writeTo(file);
             file.force();
         }
         rename(temporary, name);
@@ -36,6 +43,12 @@ public interface MetadataFiles {
 
     /// The name as an operator would find it.
     String describe(String name);
+
+    /// Writes the new content of a file.
+    @FunctionalInterface
+    interface FileContent {
+        void writeTo(MetadataFile file) throws IOException;
+    }
 
     /// An open file.
     interface MetadataFile extends Closeable {

@@ -66,13 +66,12 @@ public final class MetadataLog implements Closeable {
     private static RecordFormat create(MetadataFiles files, RandomGenerator random)
             throws IOException {
         RecordFormat format = new RecordFormat(MAGIC, VERSION_OF_INITIAL_LEVEL, random.nextLong());
-        try (MetadataFile created = files.open(TEMPORARY_NAME)) {
-            created.truncate(0);
-            created.write(format.header(), 0);
-            created.force();
-        }
-        files.rename(TEMPORARY_NAME, NAME);
-        files.forceDirectory();
+        files.replace(
+                NAME,
+                created -> {
+                    created.truncate(0);
+                    created.write(format.header(), 0);
+                });
         return format;
     }
 

@@ -1,6 +1,5 @@
 package io.helenus.engine.metadatalog;
 
-import io.helenus.engine.metadatalog.MetadataFiles.MetadataFile;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -18,7 +17,6 @@ import java.util.random.RandomGenerator;
 public final class ViewBuildStore {
     static final String NAME = "view_builds";
 
-    private static final String TEMPORARY_NAME = NAME + ".tmp";
     private static final int MAGIC = 0x4856424c; // HVBL
     private static final int VERSION = 1;
 
@@ -77,15 +75,14 @@ public final class ViewBuildStore {
                     .writeLong(build.partitions());
         }
         RecordFormat format = new RecordFormat(MAGIC, VERSION, random.nextLong());
-        try (MetadataFile file = files.open(TEMPORARY_NAME)) {
-            file.truncate(0);
-            file.write(format.header(), 0);
-            file.write(
-                    format.record(RecordFormat.HEADER_BYTES, body.toArray()),
-                    RecordFormat.HEADER_BYTES);
-            file.force();
-        }
-        files.rename(TEMPORARY_NAME, NAME);
-        files.forceDirectory();
+        files.replace(
+                NAME,
+                file -> {
+                    file.truncate(0);
+                    file.write(format.header(), 0);
+                    file.write(
+                            format.record(RecordFormat.HEADER_BYTES, body.toArray()),
+                            RecordFormat.HEADER_BYTES);
+                });
     }
 }

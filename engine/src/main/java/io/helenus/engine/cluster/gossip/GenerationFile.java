@@ -1,7 +1,6 @@
 package io.helenus.engine.cluster.gossip;
 
 import io.helenus.engine.metadatalog.MetadataFiles;
-import io.helenus.engine.metadatalog.MetadataFiles.MetadataFile;
 import io.helenus.gossip.exchange.Generations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -13,7 +12,7 @@ import org.slf4j.LoggerFactory;
 public final class GenerationFile {
     static final String NAME = "generation";
     private static final Logger LOG = LoggerFactory.getLogger(GenerationFile.class);
-    private static final String TEMPORARY_NAME = NAME + ".tmp";
+
     private static final int MAGIC = 0x4847454e; // HGEN
     private static final int GENERATION_AT = Integer.BYTES;
     private static final int CRC_AT = GENERATION_AT + Long.BYTES;
@@ -52,14 +51,8 @@ public final class GenerationFile {
     /// Durable when it returns.
     public void save(long generation) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(BYTES);
-        bytes.putInt(MAGIC).putLong(generation).putInt(crc(bytes)).flip();
-        files.delete(TEMPORARY_NAME); // of a process that ended while it wrote it
-        try (MetadataFile file = files.open(TEMPORARY_NAME)) {
-            file.write(bytes, 0);
-            file.force();
-        }
-        files.rename(TEMPORARY_NAME, NAME);
-        files.forceDirectory();
+        bytes.putInt(MAGIC).putLong(generation).putInt(crc(bytes));
+        files.replace(NAME, bytes.array());
     }
 
     private static int crc(ByteBuffer bytes) {

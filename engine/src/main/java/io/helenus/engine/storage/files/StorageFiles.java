@@ -3,6 +3,7 @@ package io.helenus.engine.storage.files;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.sstable.file.SSTableFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +65,23 @@ public interface StorageFiles extends SSTableFiles {
 
     /// Renames atomically, replacing the target.
     void move(Path from, Path to) throws IOException;
+
+    /// Replaces or creates a small file atomically and durably: after a crash it has its old or its new content.
+    default void replace(Path path, ByteBuffer content) throws IOException {
+        replaceWithoutDirectorySync(path, content);
+        forceDirectory(path.resolveSibling(""));
+    }
+
+    /// Writes and fsyncs `NAME.tmp`, and renames it. A power loss may bring the old content back.
+    default void replaceWithoutDirectorySync(Path path, ByteBuffer content) throws IOException {
+        Path temporary = path.resolveSibling(path.getFileName() + ".tmp");
+        delete(temporary); // left by a crash
+        try (BlockFile file = create(temporary)) {
+            file.write(content);
+            file.force();
+        }
+        move(temporary, path);
+    }
 
     /// Gives a file a second name.
     void link(Path existing, Path link) throws IOException;

@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 /// calls that change it take turns and do I/O.
 public final class Manifest implements AutoCloseable {
     public static final String FILE_NAME = "manifest";
-    static final String TEMPORARY_FILE_NAME = "manifest.tmp";
 
     private static final int BYTES_MAX = 256 << 20;
     private static final int REWRITTEN_FROM_BYTES = 64 << 10;
@@ -178,14 +177,9 @@ public final class Manifest implements AutoCloseable {
 
     private static void writeNew(StorageFiles files, Path directory, ByteWriter content)
             throws IOException {
-        Path temporary = directory.resolve(TEMPORARY_FILE_NAME);
-        files.delete(temporary);
-        try (BlockFile target = files.create(temporary)) {
-            target.write(ByteBuffer.wrap(content.array(), 0, content.length()));
-            target.force();
-        }
-        files.move(temporary, directory.resolve(FILE_NAME));
-        files.forceDirectory(directory);
+        files.replace(
+                directory.resolve(FILE_NAME),
+                ByteBuffer.wrap(content.array(), 0, content.length()));
     }
 
     /// Writes a manifest of these files only into another directory: a snapshot is then a table.

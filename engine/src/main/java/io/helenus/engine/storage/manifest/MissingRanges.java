@@ -111,24 +111,19 @@ public record MissingRanges(Path directory, List<Entry> entries) {
     /// Replaces the file atomically and durably, or deletes it if there are no entries.
     public void write(StorageFiles files) throws IOException {
         Path path = directory.resolve(FILE_NAME);
-        Path temporary = directory.resolve(FILE_NAME + ".tmp");
-        files.delete(temporary);
         if (entries.isEmpty()) {
+            files.delete(directory.resolve(FILE_NAME + ".tmp"));
             files.delete(path);
-        } else {
-            ByteWriter out = new ByteWriter().writeLong(HEADER);
-            for (Entry entry : entries) {
-                out.writeLong(entry.generation());
-                out.writeLong(entry.firstToken()).writeLong(entry.lastToken());
-            }
-            out.writeInt(checksum(ByteBuffer.wrap(out.toArray())));
-            try (BlockFile file = files.create(temporary)) {
-                file.write(ByteBuffer.wrap(out.toArray()));
-                file.force();
-            }
-            files.move(temporary, path);
+            files.forceDirectory(directory);
+            return;
         }
-        files.forceDirectory(directory);
+        ByteWriter out = new ByteWriter().writeLong(HEADER);
+        for (Entry entry : entries) {
+            out.writeLong(entry.generation());
+            out.writeLong(entry.firstToken()).writeLong(entry.lastToken());
+        }
+        out.writeInt(checksum(ByteBuffer.wrap(out.toArray())));
+        files.replace(path, ByteBuffer.wrap(out.toArray()));
     }
 
     private static int checksum(ByteBuffer bytes) {

@@ -111,14 +111,7 @@ public final class VerificationFile {
     void write(Content content) throws IOException {
         ByteWriter out = encode(content);
         out.writeInt(checksum(out.array(), out.length()));
-        Path temporary = directory.resolve(NAME + ".tmp");
-        files.delete(temporary);
-        try (BlockFile file = files.create(temporary)) {
-            file.write(ByteBuffer.wrap(out.array(), 0, out.length()));
-            file.force();
-        }
-        files.move(temporary, directory.resolve(NAME));
-        files.forceDirectory(directory);
+        files.replace(directory.resolve(NAME), ByteBuffer.wrap(out.array(), 0, out.length()));
     }
 
     private ByteWriter encode(Content content) {
