@@ -4,6 +4,7 @@ import io.helenus.engine.backup.BackupHeader;
 import io.helenus.engine.backup.BackupManifest;
 import io.helenus.tools.bulk.ByteSize;
 import io.helenus.tools.node.AdminFailure;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.PrintWriter;
 import java.time.Instant;
 import picocli.CommandLine.Command;
@@ -29,7 +30,8 @@ final class CreateCommand extends BackupAction {
         RemoteBackups backups = new RemoteBackups(admin(security()));
         out().printf("Backing up to %s as %s%n", backups.location(), name).flush();
         BackupManifest manifest;
-        try (ProgressReport _ = new ProgressReport(err(), () -> backups.progress("create", name))) {
+        try (ProgressReporter _ =
+                BackupProgress.report(err(), () -> backups.progress("create", name))) {
             manifest = BackupManifest.of(backups.create(name));
         }
         out().printf(

@@ -15,6 +15,7 @@ import io.helenus.tools.bulk.CqlContact;
 import io.helenus.tools.load.LoadSettings;
 import io.helenus.tools.load.NodeConnector;
 import io.helenus.tools.node.AdminClient;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
@@ -110,8 +111,8 @@ record LoadingRestore(
 
     private void load(RestorePlan plan, SchemaRestore schema, TableLoad load)
             throws IOException, InterruptedException {
-        try (ProgressReport _ =
-                new ProgressReport(
+        try (ProgressReporter _ =
+                BackupProgress.report(
                         cluster.warnings(),
                         () ->
                                 Json.object()

@@ -7,6 +7,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.tools.bulk.ByteSize;
 import io.helenus.tools.node.AdminClient;
 import io.helenus.tools.node.AdminFailure;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,8 +47,8 @@ final class RestoreWatch {
             throws BackupException, InterruptedException {
         List<TableSchema> running = new ArrayList<>(tables);
         List<TableSchema> failed = new ArrayList<>();
-        try (ProgressReport _ =
-                new ProgressReport(
+        try (ProgressReporter _ =
+                BackupProgress.report(
                         err,
                         () ->
                                 Json.object()

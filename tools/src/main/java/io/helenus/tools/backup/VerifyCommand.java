@@ -4,6 +4,7 @@ import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.json.Json;
 import io.helenus.tools.bulk.ByteSize;
 import io.helenus.tools.node.AdminFailure;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -31,7 +32,8 @@ final class VerifyCommand extends LocationAction {
     @Override
     int work(Backups backups) throws IOException, AdminFailure {
         Json.Members result;
-        try (ProgressReport _ = new ProgressReport(err(), () -> backups.verifyProgress(name))) {
+        try (ProgressReporter _ =
+                BackupProgress.report(err(), () -> backups.verifyProgress(name))) {
             result = backups.verify(name, quick);
         }
         List<String> problems = result.texts("problems");

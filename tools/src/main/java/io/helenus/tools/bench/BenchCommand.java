@@ -17,6 +17,7 @@ import io.helenus.tools.bench.workload.BenchKeyspace;
 import io.helenus.tools.bench.workload.Workload;
 import io.helenus.tools.bulk.Interruption;
 import io.helenus.tools.client.DriverFailures;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -272,7 +273,9 @@ public final class BenchCommand {
                         shape.rate(),
                         settings);
         List<String> warnings = new ArrayList<>();
-        try (ProgressLine progress = new ProgressLine(name, err, isQuiet)) {
+        ProgressLine progress = new ProgressLine(name);
+        try (ProgressReporter _ =
+                isQuiet ? null : ProgressReporter.terminalOrLog(err, progress::text)) {
             return new Runner(session, workload, shape, servers, progress::update)
                     .run(setup, load.warmup(workload), warnings::add);
         } finally {

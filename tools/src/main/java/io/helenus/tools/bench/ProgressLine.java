@@ -4,26 +4,18 @@ import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.bench.result.Numbers;
 import io.helenus.tools.bench.result.RunResult;
 import io.helenus.tools.bench.run.Runner;
-import io.helenus.tools.bulk.Progress;
-import java.io.PrintWriter;
 
-/// Shows the progress of one workload on standard error: one line that is rewritten on a terminal, and a line every ten
-/// seconds elsewhere.
-final class ProgressLine implements AutoCloseable {
-    private static final int LOG_PERIOD_SAMPLES = 10;
-
+/// The line of progress of one workload, from its latest sample. Any thread.
+final class ProgressLine {
     private final String workload;
-    private final PrintWriter err;
-    private final boolean logs;
-    private final Progress terminal;
     private volatile String text = "";
-    private int samples;
 
-    ProgressLine(String workload, PrintWriter err, boolean isQuiet) {
+    ProgressLine(String workload) {
         this.workload = ControlCharacters.escape(workload);
-        this.err = err;
-        logs = !isQuiet && !Progress.isTerminal();
-        terminal = new Progress(err, !isQuiet && Progress.isTerminal(), () -> text);
+    }
+
+    String text() {
+        return text;
     }
 
     void update(Runner.Status status) {
@@ -47,13 +39,5 @@ final class ProgressLine implements AutoCloseable {
                                         ? ""
                                         : ", %s failed"
                                                 .formatted(Numbers.whole(status.failures())));
-        if (logs && ++samples % LOG_PERIOD_SAMPLES == 0) {
-            err.println(text);
-        }
-    }
-
-    @Override
-    public void close() {
-        terminal.close();
     }
 }

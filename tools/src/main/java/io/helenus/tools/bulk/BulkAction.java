@@ -1,5 +1,6 @@
 package io.helenus.tools.bulk;
 
+import io.helenus.tools.output.ProgressReporter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
@@ -29,7 +30,7 @@ abstract class BulkAction implements Callable<Integer> {
 
     /// Whether somebody looks at how the work goes.
     static boolean isTerminal(boolean json) {
-        return !json && Progress.isTerminal();
+        return !json && ProgressReporter.isTerminal();
     }
 
     final ParameterException usage(String message) {

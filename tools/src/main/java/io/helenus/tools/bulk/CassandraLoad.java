@@ -21,6 +21,7 @@ import io.helenus.tools.cassandra.TargetTable;
 import io.helenus.tools.load.LoadResult;
 import io.helenus.tools.load.LoadSettings;
 import io.helenus.tools.load.SSTableLoader;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -197,8 +198,9 @@ final class CassandraLoad {
                     Helenus.bulkEnvironment(Runtime.getRuntime().availableProcessors())
                             .withFiles(plan.settings().files());
             long startNanos = System.nanoTime();
-            try (Progress progress =
-                            new Progress(plan.settings().log(), isTerminal, () -> bar(startNanos));
+            try (ProgressReporter progress =
+                            new ProgressReporter(
+                                    plan.settings().log(), isTerminal, () -> bar(startNanos));
                     SortingEntryWriter writer =
                             new SortingEntryWriter(
                                     environment, plan.table(), output, sortingBytes, FILE_BYTES)) {
@@ -219,8 +221,8 @@ final class CassandraLoad {
             return "Reading %s %s%s"
                     .formatted(
                             plan.name(),
-                            Progress.bar(done, total),
-                            Progress.left(done, total, startNanos));
+                            ProgressReporter.bar(done, total),
+                            ProgressReporter.left(done, total, startNanos));
         }
     }
 

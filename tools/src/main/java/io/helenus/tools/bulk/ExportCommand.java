@@ -9,6 +9,7 @@ import io.helenus.shell.ClientSecurity;
 import io.helenus.tools.client.DriverSessions;
 import io.helenus.tools.client.PageReader;
 import io.helenus.tools.client.Retries;
+import io.helenus.tools.output.ProgressReporter;
 import io.helenus.tools.parquet.ParquetOutput;
 import io.helenus.tools.records.CsvDialect;
 import io.helenus.tools.records.Inputs;
@@ -163,7 +164,8 @@ final class ExportCommand extends BulkAction {
             TableSchema schema = ExportJob.table(session, table);
             List<ColumnSchema> chosen = chosen(schema);
             checkInterruption();
-            try (Progress _ = new Progress(err(), isTerminal(json), job::progress)) {
+            try (ProgressReporter _ =
+                    new ProgressReporter(err(), isTerminal(json), job::progress)) {
                 result =
                         job.run(
                                 session,

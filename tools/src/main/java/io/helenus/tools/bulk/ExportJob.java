@@ -14,6 +14,7 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.tools.client.DriverFailures;
 import io.helenus.tools.client.PageReader;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -122,7 +123,7 @@ final class ExportJob {
                 (rows.get() - rowsKept) / Math.max(1e-9, (System.nanoTime() - startNanos) / 1e9),
                 rangesDone.get(),
                 RANGES,
-                Progress.left(here, RANGES - rangesKept, startNanos));
+                ProgressReporter.left(here, RANGES - rangesKept, startNanos));
     }
 
     private static String query(TableSchema table, List<ColumnSchema> columns, String where) {

@@ -4,6 +4,7 @@ import io.helenus.tools.load.LoadProgress;
 import io.helenus.tools.load.LoadResult;
 import io.helenus.tools.load.LoadSettings;
 import io.helenus.tools.load.SSTableLoader;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,7 +68,8 @@ final class LoadJob {
     static LoadResult run(LoadSettings settings, List<Path> files, boolean isTerminal)
             throws IOException, InterruptedException {
         SSTableLoader loader = SSTableLoader.prepare(settings);
-        try (Progress _ = new Progress(settings.log(), isTerminal, () -> bar(loader.progress()))) {
+        try (ProgressReporter _ =
+                new ProgressReporter(settings.log(), isTerminal, () -> bar(loader.progress()))) {
             return loader.load(files);
         }
     }
@@ -81,8 +83,8 @@ final class LoadJob {
         return String.format(
                 Locale.ROOT,
                 "%s, %s/s%s",
-                Progress.bar(done, total),
+                ProgressReporter.bar(done, total),
                 ByteSize.text((long) rate),
-                Progress.left(done, total, startNanos));
+                ProgressReporter.left(done, total, startNanos));
     }
 }

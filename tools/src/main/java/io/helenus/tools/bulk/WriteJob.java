@@ -8,6 +8,7 @@ import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.tools.output.ProgressReporter;
 import io.helenus.tools.parquet.ParquetRows;
 import io.helenus.tools.records.Inputs;
 import io.helenus.tools.records.RawRow;
@@ -183,8 +184,8 @@ final class WriteJob {
         long total = input.totalBytes();
         long start = System.nanoTime();
         boolean done = false;
-        try (Progress progress =
-                new Progress(
+        try (ProgressReporter progress =
+                new ProgressReporter(
                         err,
                         options.isTerminal(),
                         () -> reading(ingest.read(), opener.bytesRead(), total, start))) {
@@ -228,7 +229,7 @@ final class WriteJob {
                         : ", %d %%%s"
                                 .formatted(
                                         bytes * 100 / total,
-                                        Progress.left(bytes, total, startNanos)));
+                                        ProgressReporter.left(bytes, total, startNanos)));
     }
 
     private static String merged(long entries, long rows, long startNanos) {
@@ -239,7 +240,7 @@ final class WriteJob {
                 entries,
                 rows,
                 entries / seconds,
-                Progress.left(entries, rows, startNanos));
+                ProgressReporter.left(entries, rows, startNanos));
     }
 
     private RowMapper mapper(RowPlan plan, InputForms forms, Set<String> passedOver) {

@@ -184,7 +184,7 @@ public final class ChangesCommand {
         try (FeedCheckpoint checkpoint =
                 options.checkpoint == null
                         ? null
-                        : FeedCheckpoint.lock(options.checkpoint, client.table(), options.shard)) {
+                        : new FeedCheckpoint(options.checkpoint, client.table(), options.shard)) {
             new Follower(client, options, printer, lines, checkpoint).run();
         }
     }

@@ -1,9 +1,7 @@
 package io.helenus.tools.changes;
 
 import io.helenus.engine.json.Json;
-import io.helenus.shell.text.TextFiles;
 import io.helenus.tools.client.CheckpointFile;
-import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -22,35 +20,20 @@ final class FeedCheckpoint implements AutoCloseable {
     private final FeedTable table;
     private final Shard shard;
 
-    private FeedCheckpoint(Path path, CheckpointFile file, FeedTable table, Shard shard) {
+    /// Locks the file.
+    FeedCheckpoint(Path path, FeedTable table, Shard shard) {
         this.path = path;
-        this.file = file;
         this.table = table;
         this.shard = shard;
-    }
-
-    static FeedCheckpoint lock(Path path, FeedTable table, Shard shard) {
-        try {
-            CheckpointFile file = CheckpointFile.tryLock(path);
-            if (file == null) {
-                throw new ChangesException(
-                        "another process is using the checkpoint %s; give each consumer its own"
-                                .formatted(path));
-            }
-            return new FeedCheckpoint(path, file, table, shard);
-        } catch (IOException e) {
-            throw failure(path, e);
-        }
+        String inUse =
+                "another process is using the checkpoint %s; give each consumer its own"
+                        .formatted(path);
+        file = new CheckpointFile(path, () -> new ChangesException(inUse), ChangesException::new);
     }
 
     /// @return null if the file does not exist yet
     @Nullable Progress load() {
-        List<String> lines;
-        try {
-            lines = file.read();
-        } catch (IOException e) {
-            throw failure(path, e);
-        }
+        List<String> lines = file.read();
         if (lines == null) {
             return null;
         }
@@ -99,11 +82,12 @@ final class FeedCheckpoint implements AutoCloseable {
                         .text();
         try {
             file.write(List.of(HEADER, content, checksum(content)));
-        } catch (ClosedByInterruptException _) {
-            boolean _ = Thread.interrupted();
-            throw new InterruptedException();
-        } catch (IOException e) {
-            throw failure(path, e);
+        } catch (ChangesException e) {
+            if (e.getCause() instanceof ClosedByInterruptException) {
+                boolean _ = Thread.interrupted();
+                throw new InterruptedException();
+            }
+            throw e;
         }
     }
 
@@ -119,17 +103,8 @@ final class FeedCheckpoint implements AutoCloseable {
                         .formatted(path, cause));
     }
 
-    private static ChangesException failure(Path path, IOException cause) {
-        return new ChangesException(
-                "cannot use the checkpoint %s: %s".formatted(path, TextFiles.reason(cause)), cause);
-    }
-
     @Override
     public void close() {
-        try {
-            file.close();
-        } catch (IOException e) {
-            throw failure(path, e);
-        }
+        file.close();
     }
 }

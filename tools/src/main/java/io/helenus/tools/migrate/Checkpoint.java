@@ -1,8 +1,6 @@
 package io.helenus.tools.migrate;
 
-import io.helenus.shell.text.TextFiles;
 import io.helenus.tools.client.CheckpointFile;
-import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,28 +35,23 @@ final class Checkpoint implements AutoCloseable {
 
     /// Locks and reads the file. Two runs at a time would both add the difference of a counter.
     static Checkpoint open(Path file) {
+        String inUse =
+                "another migration is using %s; wait for it, or give this one its own --checkpoint"
+                        .formatted(file);
+        CheckpointFile stored =
+                new CheckpointFile(
+                        file, () -> new MigrationException(inUse), MigrationException::new);
+        Checkpoint checkpoint = new Checkpoint(file, stored);
         try {
-            CheckpointFile stored = CheckpointFile.tryLock(file);
-            if (stored == null) {
-                throw new MigrationException(
-                        "another migration is using "
-                                + file
-                                + "; wait for it, or give this one its own --checkpoint");
-            }
-            Checkpoint checkpoint = new Checkpoint(file, stored);
-            try {
-                checkpoint.load();
-                return checkpoint;
-            } catch (IOException | RuntimeException e) {
-                stored.close();
-                throw e;
-            }
-        } catch (IOException e) {
-            throw failure(file, e);
+            checkpoint.load();
+            return checkpoint;
+        } catch (RuntimeException e) {
+            stored.close();
+            throw e;
         }
     }
 
-    private void load() throws IOException {
+    private void load() {
         List<String> lines = stored.read();
         if (lines == null) {
             return;
@@ -79,11 +72,6 @@ final class Checkpoint implements AutoCloseable {
                             .map(BigInteger::new)
                             .collect(Collectors.toCollection(ArrayList::new)));
         }
-    }
-
-    private static MigrationException failure(Path file, IOException cause) {
-        return new MigrationException(
-                "cannot use the checkpoint %s: %s".formatted(file, TextFiles.reason(cause)), cause);
     }
 
     /// @param initial the positions of a new pass
@@ -107,27 +95,21 @@ final class Checkpoint implements AutoCloseable {
     }
 
     private void save() {
-        try {
-            if (passes.isEmpty()) {
-                stored.delete();
-                return;
-            }
-            List<String> lines = new ArrayList<>(List.of(HEADER));
-            passes.forEach((key, positions) ->
-                    lines.add(key + " " + Cql.join(positions, " ", BigInteger::toString)));
-            stored.write(lines);
-            savedNanos = System.nanoTime();
-        } catch (IOException e) {
-            throw failure(file, e);
+        if (passes.isEmpty()) {
+            stored.delete();
+            return;
         }
+        List<String> lines = new ArrayList<>(List.of(HEADER));
+        passes.forEach((key, positions) ->
+                lines.add(key + " " + Cql.join(positions, " ", BigInteger::toString)));
+        stored.write(lines);
+        savedNanos = System.nanoTime();
     }
 
     @Override
     public synchronized void close() {
         try (stored) {
             save();
-        } catch (IOException e) {
-            throw failure(file, e);
         }
     }
 }

@@ -3,10 +3,10 @@ package io.helenus.tools.migrate;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.cql.CqlWords;
 import io.helenus.shell.format.ControlCharacters;
-import io.helenus.tools.bulk.Progress;
 import io.helenus.tools.client.DriverFailures;
 import io.helenus.tools.client.PageReader;
 import io.helenus.tools.migrate.SchemaObject.Kind;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -105,7 +105,7 @@ public final class MigrateCommand {
         CommandLine line = new CommandLine(command);
         EndpointOptions from = new EndpointOptions(line.getCommandSpec(), "--from", "source");
         EndpointOptions to = new EndpointOptions(line.getCommandSpec(), "--to", "target");
-        Report report = new Report(out, err, Progress.isTerminal());
+        Report report = new Report(out, err, ProgressReporter.isTerminal());
         try {
             var _ =
                     line.setCaseInsensitiveEnumValuesAllowed(true)

@@ -1,7 +1,7 @@
 package io.helenus.tools.migrate;
 
 import io.helenus.shell.format.ControlCharacters;
-import io.helenus.tools.bulk.Progress;
+import io.helenus.tools.output.ProgressReporter;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.function.Supplier;
@@ -52,8 +52,8 @@ final class Report {
         return differences;
     }
 
-    Progress progress(Supplier<String> text) {
-        return new Progress(err, isTerminal, text);
+    ProgressReporter progress(Supplier<String> text) {
+        return new ProgressReporter(err, isTerminal, text);
     }
 
     /// As in `1 row` and `1,200 rows`.
@@ -63,7 +63,7 @@ final class Report {
 
     private synchronized void print(PrintWriter writer, String line) {
         if (isTerminal) {
-            err.print(Progress.CLEAR);
+            err.print(ProgressReporter.CLEAR);
             err.flush();
         }
         writer.println(line);

@@ -1,6 +1,6 @@
 package io.helenus.tools.migrate;
 
-import io.helenus.tools.bulk.Progress;
+import io.helenus.tools.output.ProgressReporter;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +49,7 @@ final class TablePass {
             throws InterruptedException {
         List<Range> pending =
                 ranges.stream().filter(range -> range.start().compareTo(range.end()) < 0).toList();
-        try (Progress _ = report.progress(() -> progress(title))) {
+        try (ProgressReporter _ = report.progress(() -> progress(title))) {
             Parallel.forEach(
                     pending,
                     parallel,
@@ -91,9 +91,10 @@ final class TablePass {
                 Locale.ROOT,
                 "%s %s, %,.0f rows/s%s",
                 title,
-                Progress.bar(steps, TOTAL_STEPS),
+                ProgressReporter.bar(steps, TOTAL_STEPS),
                 rows.get() / seconds(),
-                Progress.left(steps - resumedSteps, TOTAL_STEPS - resumedSteps, startNanos));
+                ProgressReporter.left(
+                        steps - resumedSteps, TOTAL_STEPS - resumedSteps, startNanos));
     }
 
     /// The tokens above [#start], up to and including [#end].

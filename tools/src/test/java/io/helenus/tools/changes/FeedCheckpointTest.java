@@ -31,7 +31,7 @@ class FeedCheckpointTest {
     }
 
     private FeedCheckpoint lock(String table, int id, Shard shard) {
-        return FeedCheckpoint.lock(
+        return new FeedCheckpoint(
                 file(),
                 new FeedTable(new TableOption("ks", table), new UUID(0, id), List.of(), Map.of()),
                 shard);

@@ -1,40 +1,51 @@
-package io.helenus.tools.bulk;
+package io.helenus.tools.output;
 
-import io.helenus.tools.output.EscapingWriter;
 import java.io.Console;
 import java.io.PrintWriter;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/// One line on a terminal that says how far the work is, written again twice a second.
-public final class Progress implements AutoCloseable {
+/// Shows a command's progress on standard error. On a terminal it rewrites one line twice a second, and erases it when
+/// closed.
+public final class ProgressReporter implements AutoCloseable {
     /// Erases the line on a terminal.
     public static final String CLEAR = "\r\u001b[K";
 
     private static final String TERMINAL_PROPERTY = "helenus.terminal"; // set by the launcher
     private static final int BAR_WIDTH = 30;
-    private static final long PERIOD_MILLIS = 500;
+    private static final long TERMINAL_PERIOD_MILLIS = 500;
+    private static final long LOG_PERIOD_MILLIS = 10_000;
     private static final double NANOS_PER_SECOND = 1e9;
     private static final long SECONDS_MAX = 100 * 60 * 60 - 1;
 
-    private final PrintWriter out;
-    private final @Nullable Thread thread;
+    private final PrintWriter err;
+    private final boolean isTerminal;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().daemon().name("helenus-progress").factory());
     private volatile Supplier<String> text;
-    private volatile boolean ended;
 
-    /// @param isTerminal whether anybody looks
-    public Progress(PrintWriter out, boolean isTerminal, Supplier<String> text) {
-        this.out = EscapingWriter.unescaped(out);
+    /// @param isTerminal false shows nothing
+    public ProgressReporter(PrintWriter err, boolean isTerminal, Supplier<String> text) {
+        this.err = isTerminal ? EscapingWriter.unescaped(err) : err;
+        this.isTerminal = isTerminal;
         this.text = text;
-        thread =
-                isTerminal
-                        ? Thread.ofPlatform()
-                                .daemon()
-                                .name("helenus-bulk-progress")
-                                .start(this::run)
-                        : null;
+        if (isTerminal) {
+            printEvery(TERMINAL_PERIOD_MILLIS);
+        }
+    }
+
+    /// A reporter that prints a line every ten seconds if standard error is not a terminal.
+    public static ProgressReporter terminalOrLog(PrintWriter err, Supplier<String> text) {
+        ProgressReporter reporter = new ProgressReporter(err, isTerminal(), text);
+        if (!reporter.isTerminal) {
+            reporter.printEvery(LOG_PERIOD_MILLIS);
+        }
+        return reporter;
     }
 
     /// Whether standard error is a terminal.
@@ -55,11 +66,11 @@ public final class Progress implements AutoCloseable {
                         100 * done / Math.max(1, total));
     }
 
-    void show(Supplier<String> other) {
+    public void show(Supplier<String> other) {
         text = other;
     }
 
-    /// As in `, 1:05 left`; nothing as long as nobody can say.
+    /// As in `, 1:05 left`; empty while there is no estimate.
     ///
     /// @param done of `total`, since `startNanos`
     public static String left(long done, long total, long startNanos) {
@@ -81,31 +92,27 @@ public final class Progress implements AutoCloseable {
                         left % 60);
     }
 
-    private void run() {
-        try {
-            while (!ended) {
-                Thread.sleep(PERIOD_MILLIS);
-                out.print(CLEAR + text.get());
-                out.flush();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+    private void printEvery(long millis) {
+        var _ = timer.scheduleWithFixedDelay(this::print, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    private void print() {
+        String line = text.get();
+        if (isTerminal) {
+            err.print(CLEAR + line);
+        } else if (!line.isEmpty()) {
+            err.println(line);
         }
-        out.print(CLEAR);
-        out.flush();
+        err.flush();
     }
 
     @Override
     public void close() {
-        ended = true;
-        Thread running = thread;
-        if (running != null) {
-            running.interrupt();
-            try {
-                running.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        var _ = timer.shutdownNow();
+        if (isTerminal) {
+            timer.close(); // waits for a line that is being printed
+            err.print(CLEAR);
+            err.flush();
         }
     }
 }
