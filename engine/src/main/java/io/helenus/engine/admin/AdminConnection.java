@@ -9,22 +9,16 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.metrics.LogText;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import io.helenus.engine.util.http.HttpConnection;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.netty.handler.timeout.WriteTimeoutHandler;
@@ -45,7 +39,7 @@ import org.slf4j.LoggerFactory;
 /// state belongs to the event loop.
 ///
 /// [BrowserPolicy] refuses requests from other sites' pages before the login.
-final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest> {
+final class AdminConnection extends HttpConnection<FullHttpRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(AdminConnection.class);
     private static final int BODY_BYTES_MAX = 1 << 20;
     private static final long REQUEST_SECONDS_MAX = 30;
@@ -55,25 +49,27 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
     private static final int LOGGED_CHARS_MAX = 300;
 
     private final AdminServer.Shared shared;
-    private boolean asked;
+    private boolean hasRequest;
 
-    private AdminConnection(AdminServer.Shared shared) {
+    private AdminConnection(Channel channel, AdminServer.Shared shared) {
+        super(channel);
         this.shared = shared;
     }
 
-    static void install(ChannelPipeline pipeline, AdminServer.Shared shared) {
+    static void install(Channel channel, AdminServer.Shared shared) {
+        ChannelPipeline pipeline = channel.pipeline();
         pipeline.addLast(TIMEOUT, new ReadTimeoutHandler(REQUEST_SECONDS_MAX, TimeUnit.SECONDS));
         pipeline.addLast(new HttpServerCodec());
         pipeline.addLast(new HttpObjectAggregator(BODY_BYTES_MAX, true));
-        pipeline.addLast(new AdminConnection(shared));
+        pipeline.addLast(new AdminConnection(channel, shared));
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
-        if (asked) {
-            return; // the connection ends after the first answer
+        if (hasRequest) {
+            return; // the connection ends after the first response
         }
-        asked = true;
+        hasRequest = true;
         context.pipeline()
                 .replace(
                         TIMEOUT,
@@ -82,25 +78,23 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
         try {
             Received received =
                     new Received(
-                            AdminGuard.client(context.channel()),
+                            AdminGuard.client(channel),
                             request.method().name(),
                             request.uri(),
                             request.content().toString(StandardCharsets.UTF_8));
             requireAcceptable(request, received);
             Callbacks.whenComplete(
                     shared.guard()
-                            .login(
-                                    context.channel(),
-                                    request.headers().get(HttpHeaderNames.AUTHORIZATION)),
+                            .login(channel, request.headers().get(HttpHeaderNames.AUTHORIZATION)),
                     (login, failure) -> {
                         if (failure == null) {
-                            submit(context, received, login);
+                            submit(received, login);
                         } else {
-                            refuseLogin(context, unwrapped(failure));
+                            refuseLogin(unwrapped(failure));
                         }
                     });
         } catch (AdminException e) {
-            answer(context, e.reason().status(), error(e.getMessage()));
+            answer(e.reason().status(), error(e.getMessage()));
         }
     }
 
@@ -134,45 +128,39 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
         }
     }
 
-    private static void refuseLogin(ChannelHandlerContext context, Throwable failure) {
+    private void refuseLogin(Throwable failure) {
         if (failure instanceof CqlException e && e.code() != ErrorCode.OVERLOADED) {
             answer(
-                    context,
                     AdminException.Reason.UNAUTHENTICATED.status(),
                     error("authentication failed: " + e.getMessage()));
         } else {
-            answer(context, 503, error("the login could not be checked: " + failure.getMessage()));
+            answer(503, error("the login could not be checked: " + failure.getMessage()));
         }
     }
 
     /// On any thread.
-    private void submit(ChannelHandlerContext context, Received received, Login login) {
+    private void submit(Received received, Login login) {
         try {
             shared.workers()
                     .execute(() -> {
-                        RequestAccount account = openAccount(context.channel(), login);
+                        RequestAccount account = openAccount(login);
                         try {
                             if (received.isForConsole()) {
-                                serveConsole(context, received, login, account);
+                                serveConsole(received, login, account);
                             } else {
-                                serve(context, received, login, account);
+                                serve(received, login, account);
                             }
                         } finally { // the response is in memory until the connection ends
-                            var _ =
-                                    context.channel()
-                                            .closeFuture()
-                                            .addListener(_ -> account.close());
+                            var _ = channel.closeFuture().addListener(_ -> account.close());
                         }
                     });
         } catch (RejectedExecutionException e) {
             LOG.debug("An admin request arrived during shutdown", e);
-            answer(context, 503, error("The node is stopping"));
+            answer(503, error("The node is stopping"));
         }
     }
 
-    /// By a worker.
-
-    private RequestAccount openAccount(Channel channel, Login login) {
+    private RequestAccount openAccount(Login login) {
         String role = login.role();
         return new RequestAccount(
                 shared.console().budget(),
@@ -184,8 +172,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                 });
     }
 
-    private void serveConsole(
-            ChannelHandlerContext context, Received received, Login login, RequestAccount account) {
+    private void serveConsole(Received received, Login login, RequestAccount account) {
         WebApplication.Request request =
                 new WebApplication.Request(
                         received.method(),
@@ -193,7 +180,7 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                         received.body(),
                         login.role(),
                         received.client(),
-                        () -> !context.channel().isActive());
+                        () -> !channel.isActive());
         String operation = LogText.line(request.method() + " " + request.path(), LOGGED_CHARS_MAX);
         try (RequestAccount.Scope _ = account.enter()) {
             login.checkAccess();
@@ -203,21 +190,20 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                         if (failure == null) {
                             FullHttpResponse http = encode(response);
                             BrowserPolicy.restrict(http.headers());
-                            send(context, http);
+                            send(http);
                         } else {
-                            fail(context, operation, failure);
+                            fail(operation, failure);
                         }
                     });
         } catch (CqlException e) {
-            answer(context, status(e), error(e.getMessage()));
+            answer(status(e), error(e.getMessage()));
         } catch (IOException | RuntimeException e) {
-            fail(context, operation, e);
+            fail(operation, e);
         }
     }
 
     /// By a worker.
-    private void serve(
-            ChannelHandlerContext context, Received received, Login login, RequestAccount account) {
+    private void serve(Received received, Login login, RequestAccount account) {
         String operation =
                 LogText.line(
                         AdminRequest.withoutKeys(
@@ -234,18 +220,18 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
             shared.guard().audit(login, received.client(), operation, null);
         } catch (CqlException e) {
             shared.guard().audit(login, received.client(), operation, e.getMessage());
-            answer(context, status(e), error(e.getMessage()));
+            answer(status(e), error(e.getMessage()));
             return;
         } catch (AdminException e) {
             shared.guard().audit(login, received.client(), operation, null);
-            answer(context, e.reason().status(), error(e.getMessage()));
+            answer(e.reason().status(), error(e.getMessage()));
             return;
         } catch (RuntimeException e) {
             LOG.warn("{} failed", operation, e);
-            answer(context, 500, error(text(e)));
+            answer(500, error(text(e)));
             return;
         }
-        run(context, work);
+        run(work);
     }
 
     private static int status(CqlException refusal) {
@@ -294,31 +280,30 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
     }
 
     /// By a worker.
-    private void run(ChannelHandlerContext context, Work work) {
+    private void run(Work work) {
         long begun = shared.nanoTime().getAsLong();
         CompletionStage<? extends Json> stage;
         try {
             stage = work.route().action().run(work.request());
         } catch (IOException | RuntimeException e) {
-            fail(context, work.operation(), e);
+            fail(work.operation(), e);
             return;
         }
         Callbacks.whenComplete(
                 stage,
                 (answer, failure) -> {
                     if (failure == null) {
-                        logChange(context, work, answer, shared.nanoTime().getAsLong() - begun);
-                        answer(context, 200, answer);
+                        logChange(work, answer, shared.nanoTime().getAsLong() - begun);
+                        answer(200, answer);
                     } else {
-                        fail(context, work.operation(), failure);
+                        fail(work.operation(), failure);
                     }
                 });
     }
 
     /// So that it can be found out who deleted a snapshot. A flush tells of itself, and may be asked for by a
     /// script every second.
-    private static void logChange(
-            ChannelHandlerContext context, Work work, Json answer, long nanos) {
+    private void logChange(Work work, Json answer, long nanos) {
         AdminRoute route = work.route();
         if (route.method().equals("GET") || route.path().equals(FLUSH)) {
             return;
@@ -329,14 +314,14 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                 route.path(),
                 LogText.line(work.request().toString(), LOGGED_CHARS_MAX),
                 work.role() == null
-                        ? client(context)
-                        : LogText.line(work.role(), LOGGED_CHARS_MAX) + " at " + client(context),
+                        ? client()
+                        : LogText.line(work.role(), LOGGED_CHARS_MAX) + " at " + client(),
                 TimeUnit.NANOSECONDS.toMillis(nanos),
                 route.isRestricted() ? "done" : LogText.line(answer.text(), LOGGED_CHARS_MAX));
     }
 
-    private static String client(ChannelHandlerContext context) {
-        return context.channel().remoteAddress() instanceof InetSocketAddress address
+    private String client() {
+        return channel.remoteAddress() instanceof InetSocketAddress address
                 ? address.getAddress().getHostAddress() + ":" + address.getPort()
                 : "?";
     }
@@ -349,14 +334,14 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
         return cause;
     }
 
-    private void fail(ChannelHandlerContext context, String operation, Throwable failure) {
+    private void fail(String operation, Throwable failure) {
         Throwable cause = unwrapped(failure);
         if (cause instanceof AdminException refused) {
-            answer(context, refused.reason().status(), error(refused.getMessage()));
+            answer(refused.reason().status(), error(refused.getMessage()));
             return;
         }
         LOG.warn("{} failed", operation, cause);
-        answer(context, 500, error(text(cause)));
+        answer(500, error(text(cause)));
     }
 
     /// What an exception says, and which one it is where that is all that is known.
@@ -370,21 +355,15 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
         return Json.object().put("error", message);
     }
 
-    private static void answer(ChannelHandlerContext context, int status, Json answer) {
-        send(context, encode(WebApplication.Response.json(status, answer)));
+    private void answer(int status, Json answer) {
+        send(encode(WebApplication.Response.json(status, answer)));
     }
 
     private static FullHttpResponse encode(WebApplication.Response answer) {
         int status = answer.status();
-        ByteBuf content = Unpooled.wrappedBuffer(answer.body());
         FullHttpResponse response =
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), content);
-        response.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, answer.contentType())
-                .set(HttpHeaderNames.CONTENT_LENGTH, content.readableBytes())
-                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
-                .set("x-content-type-options", "nosniff");
+                response(HttpResponseStatus.valueOf(status), answer.contentType(), answer.body());
+        response.headers().set("x-content-type-options", "nosniff");
         if (status == AdminException.Reason.UNAUTHENTICATED.status()) {
             response.headers()
                     .set(
@@ -392,15 +371,5 @@ final class AdminConnection extends SimpleChannelInboundHandler<FullHttpRequest>
                             "Basic realm=\"Helenus\", charset=\"UTF-8\"");
         }
         return response;
-    }
-
-    private static void send(ChannelHandlerContext context, FullHttpResponse response) {
-        var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("Closing an admin connection", cause);
-        var _ = context.close();
     }
 }

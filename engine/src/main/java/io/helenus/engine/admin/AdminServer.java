@@ -2,11 +2,8 @@ package io.helenus.engine.admin;
 
 import io.helenus.engine.admin.web.WebApplication;
 import io.helenus.engine.transport.IoTransport;
-import io.netty.bootstrap.ServerBootstrap;
+import io.helenus.engine.util.http.HttpServer;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,15 +12,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
-/// Listens for administration on one address, with one event loop of its own. Started and closed once,
-/// by one thread. Everything that a first request needs is loaded by that request.
-public final class AdminServer implements AutoCloseable {
+/// Listens on the admin port, with its own event loop, and closes new connections beyond the limit. The first request
+/// loads the classes that it needs.
+public final class AdminServer extends HttpServer {
     private static final int CONNECTIONS_MAX = 64;
-    private static final long LOOP_END_MILLIS = 5_000;
 
     /// What its connections share.
     ///
@@ -36,20 +31,23 @@ public final class AdminServer implements AutoCloseable {
             AtomicInteger connections,
             LongSupplier nanoTime) {}
 
-    private final MultiThreadIoEventLoopGroup group;
-    private final Channel listener;
-
-    private AdminServer(MultiThreadIoEventLoopGroup group, Channel listener) {
-        this.group = group;
-        this.listener = listener;
+    private AdminServer(
+            InetSocketAddress address, IoTransport transport, ThreadFactory loops, Shared shared)
+            throws IOException {
+        super(
+                "administration",
+                "admin",
+                address,
+                new MultiThreadIoEventLoopGroup(1, loops, transport.handlers()),
+                transport.serverChannel(),
+                channel -> accept(channel, shared));
     }
 
-    /// @param address port 0 takes a free one
-    /// @param transport how the native protocol's sockets are driven: the same classes are loaded
-    ///     already
+    /// @param address port 0 picks a free port
+    /// @param transport that of the native protocol, whose classes are loaded already
     /// @param loops makes the thread of the event loop
-    /// @param workers does what is asked for
-    /// @throws IOException if the address cannot be listened at
+    /// @param workers run the requests
+    /// @throws IOException if the address cannot be bound
     public static AdminServer start(
             InetSocketAddress address,
             IoTransport transport,
@@ -60,7 +58,7 @@ public final class AdminServer implements AutoCloseable {
             AdminGuard guard,
             LongSupplier nanoTime)
             throws IOException {
-        IoTransport kind = transport.usable();
+
         Shared shared =
                 new Shared(
                         byMethodAndPath(routes),
@@ -69,33 +67,7 @@ public final class AdminServer implements AutoCloseable {
                         workers,
                         new AtomicInteger(),
                         nanoTime);
-        MultiThreadIoEventLoopGroup group =
-                new MultiThreadIoEventLoopGroup(1, loops, kind.handlers());
-        ServerBootstrap bootstrap =
-                new ServerBootstrap()
-                        .group(group)
-                        .channel(kind.serverChannel())
-                        .option(ChannelOption.SO_REUSEADDR, true)
-                        .childHandler(
-                                new ChannelInitializer<>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        accept(channel, shared);
-                                    }
-                                });
-        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
-        Throwable cause = bound.cause();
-        if (cause != null) {
-            end(group);
-            throw new IOException(
-                    "Cannot listen for administration at %s:%d (admin_address, admin_port): %s"
-                            .formatted(
-                                    address.getAddress().getHostAddress(),
-                                    address.getPort(),
-                                    cause.getMessage()),
-                    cause);
-        }
-        return new AdminServer(group, bound.channel());
+        return new AdminServer(address, transport.usable(), loops, shared);
     }
 
     private static Map<String, Map<String, AdminRoute>> byMethodAndPath(
@@ -118,21 +90,6 @@ public final class AdminServer implements AutoCloseable {
         }
         var _ = channel.closeFuture().addListener(_ -> shared.connections().decrementAndGet());
         shared.guard().installTls(channel.pipeline());
-        AdminConnection.install(channel.pipeline(), shared);
-    }
-
-    /// Where it listens.
-    public InetSocketAddress address() {
-        return (InetSocketAddress) listener.localAddress();
-    }
-
-    private static void end(MultiThreadIoEventLoopGroup group) {
-        group.shutdownGracefully(0, LOOP_END_MILLIS, TimeUnit.MILLISECONDS).awaitUninterruptibly();
-    }
-
-    @Override
-    public void close() {
-        listener.close().awaitUninterruptibly();
-        end(group);
+        AdminConnection.install(channel, shared);
     }
 }

@@ -1,11 +1,8 @@
 package io.helenus.engine.monitoring;
 
-import io.netty.buffer.Unpooled;
+import io.helenus.engine.util.http.HttpConnection;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -13,7 +10,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.codec.http.HttpVersion;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,16 +23,15 @@ import org.slf4j.LoggerFactory;
 
 /// One connection to the metrics port: reads one request, responds and closes. Netty's decoder limits the request line
 /// to 4 KiB and the headers to 8 KiB; a body is discarded. Confined to the event loop, except for [#scrape].
-final class MetricsConnection extends SimpleChannelInboundHandler<Object> {
+final class MetricsConnection extends HttpConnection<Object> {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsConnection.class);
     private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
 
-    private final Channel channel;
     private final MetricsServer.Shared shared;
     private boolean hasRequest;
 
     private MetricsConnection(Channel channel, MetricsServer.Shared shared) {
-        this.channel = channel;
+        super(channel);
         this.shared = shared;
     }
 
@@ -138,26 +133,5 @@ final class MetricsConnection extends SimpleChannelInboundHandler<Object> {
 
     private static FullHttpResponse text(HttpResponseStatus status, String line) {
         return response(status, PLAIN_TEXT, (line + "\n").getBytes(StandardCharsets.UTF_8));
-    }
-
-    private static FullHttpResponse response(HttpResponseStatus status, String type, byte[] body) {
-        FullHttpResponse response =
-                new DefaultFullHttpResponse(
-                        HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(body));
-        response.headers()
-                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE)
-                .set(HttpHeaderNames.CONTENT_TYPE, type)
-                .setInt(HttpHeaderNames.CONTENT_LENGTH, body.length);
-        return response;
-    }
-
-    private void send(FullHttpResponse response) {
-        var _ = channel.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
-    }
-
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("The metrics connection from {} failed", channel.remoteAddress(), cause);
-        var _ = channel.close();
     }
 }

@@ -3,11 +3,8 @@ package io.helenus.engine.monitoring;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
 import io.helenus.engine.transport.EventLoops;
 import io.helenus.engine.transport.IoTransport;
-import io.netty.bootstrap.ServerBootstrap;
+import io.helenus.engine.util.http.HttpServer;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -15,13 +12,14 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Listens on the metrics port. Started and closed once, by one thread.
+/// Listens on the metrics port.
 ///
 /// At a limit the oldest connection is closed, not the newest: clients that stall must not lock out a liveness probe,
 /// because its failure restarts the node.
-public final class MetricsServer implements AutoCloseable {
+public final class MetricsServer extends HttpServer {
     static final int CONNECTIONS_MAX = 64;
 
     /// Each holds its response in memory until the client has read it.
@@ -59,12 +57,15 @@ public final class MetricsServer implements AutoCloseable {
         }
     }
 
-    private final EventLoops loop;
-    private final InetSocketAddress address;
-
-    private MetricsServer(EventLoops loop, InetSocketAddress address) {
-        this.loop = loop;
-        this.address = address;
+    private MetricsServer(InetSocketAddress address, EventLoops loop, Consumer<Channel> accept)
+            throws IOException {
+        super(
+                "metrics and probes",
+                "metrics",
+                address,
+                loop.group(),
+                loop.transport().serverChannel(),
+                accept);
     }
 
     /// @param address port 0 picks a free port
@@ -81,43 +82,12 @@ public final class MetricsServer implements AutoCloseable {
             throws IOException {
         Shared shared = new Shared(source, scraper, deadline, new ChannelLimit(SCRAPES_MAX));
         ChannelLimit connections = new ChannelLimit(CONNECTIONS_MAX);
-        EventLoops loop = EventLoops.start(transport, 1, loopThread);
-        ChannelFuture bound =
-                new ServerBootstrap()
-                        .channel(loop.transport().serverChannel())
-                        .group(loop.group())
-                        .childHandler(
-                                new ChannelInitializer<>() {
-                                    @Override
-                                    protected void initChannel(Channel channel) {
-                                        connections.admit(channel);
-                                        MetricsConnection.install(channel, shared);
-                                    }
-                                })
-                        .option(ChannelOption.SO_REUSEADDR, true)
-                        .bind(address)
-                        .awaitUninterruptibly();
-        Throwable cause = bound.cause();
-        if (cause != null) {
-            loop.close();
-            throw new IOException(
-                    "Cannot listen for metrics and probes at %s:%d (metrics_address, metrics_port): %s"
-                            .formatted(
-                                    address.getAddress().getHostAddress(),
-                                    address.getPort(),
-                                    cause.getMessage()),
-                    cause);
-        }
-        return new MetricsServer(loop, (InetSocketAddress) bound.channel().localAddress());
-    }
-
-    public InetSocketAddress address() {
-        return address;
-    }
-
-    /// Closes the port and all connections.
-    @Override
-    public void close() {
-        loop.close();
+        return new MetricsServer(
+                address,
+                EventLoops.start(transport, 1, loopThread),
+                channel -> {
+                    connections.admit(channel);
+                    MetricsConnection.install(channel, shared);
+                });
     }
 }

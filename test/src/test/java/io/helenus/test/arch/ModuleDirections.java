@@ -51,6 +51,7 @@ abstract class ModuleDirections {
     /// only the modules above use those two.
     static Stream<Layer> packages() {
         return Stream.of(
+                        Stream.of(Layer.of("engine.util")),
                         innerPackages(),
                         queryPackages(),
                         clusterPackages(),
@@ -730,6 +731,9 @@ abstract class ModuleDirections {
     }
 
     private static boolean allowed(Layer layer, JavaClass used) {
+        if (layer.name().startsWith("engine.") && isIn(used, "engine.util")) {
+            return true; // the lowest layer
+        }
         // Whatever can fail a request can also charge it.
         if (layer.mayUse().contains("engine.error") && isIn(used, "engine.budget")) {
             return true;
