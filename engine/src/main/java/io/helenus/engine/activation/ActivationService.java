@@ -9,10 +9,10 @@ import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.repair.ReplicaSyncException;
-import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.TransactionalMode;
+import io.helenus.engine.util.throttle.Throttle;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,29 +33,27 @@ public final class ActivationService {
     private final Coordinator coordinator;
     private final Executor workers;
     private final Timer timer;
-    private final Throttle throttle;
     private final WriteDrain drain;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private volatile Throttle throttle;
     private List<String> loggedObstacles = List.of(); // of the task that is scheduled
 
     /// @param workers run each task on a virtual thread
-    /// @param repairBytesPerSecond 0 for no limit
     public ActivationService(
-            ClusterMetadata cluster,
-            Coordinator coordinator,
-            Hints hints,
-            Executor workers,
-            long repairBytesPerSecond) {
+            ClusterMetadata cluster, Coordinator coordinator, Hints hints, Executor workers) {
         this.cluster = cluster;
         this.coordinator = coordinator;
         this.workers = workers;
         timer = coordinator.environment().timer();
-        throttle = new Throttle(repairBytesPerSecond, coordinator.environment().nanoTime(), timer);
+        throttle = new Throttle(0, coordinator.environment().nanoTime(), timer::sleep);
         drain = new WriteDrain(cluster, coordinator.batchlog(), hints, timer);
     }
 
     /// Before the messenger is started.
-    public void connect(Messenger messenger) {
+    ///
+    /// @param streamThrottle the node's stream throughput, which the repair shares with streaming
+    public void connect(Messenger messenger, Throttle streamThrottle) {
+        throttle = streamThrottle;
         drain.connect(messenger);
     }
 

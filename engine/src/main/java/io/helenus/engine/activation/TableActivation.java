@@ -11,12 +11,12 @@ import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.repair.AntiEntropyRepair;
 import io.helenus.engine.repair.ReplicaSyncException;
-import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.ListType;
+import io.helenus.engine.util.throttle.Throttle;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ record TableActivation(
             throw new IOException("token ranges are moving");
         }
         drainAllNodes();
-        throttle.pause(longestWrite().toNanos());
+        coordinator.environment().timer().sleep(longestWrite().toNanos());
         drainAllNodes();
         drainAllNodes();
         repair();

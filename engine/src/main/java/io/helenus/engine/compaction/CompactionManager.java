@@ -6,6 +6,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.util.throttle.Throttle;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -69,7 +70,7 @@ public final class CompactionManager implements Compactions {
         this.environment = environment;
         this.concurrency = concurrency;
         throughput = throughputMiB;
-        throttle = new Throttle(environment.nanoClock(), throughputMiB * MIB);
+        throttle = Throttle.nonBlocking(throughputMiB * MIB, environment.nanoClock());
         records =
                 new CompactionRecords(
                         environment,
@@ -368,7 +369,7 @@ public final class CompactionManager implements Compactions {
             end(each, state);
             return;
         }
-        long pauseNanos = throttle.pay(read);
+        long pauseNanos = throttle.reserve(read, 0);
         if (pauseNanos < PAUSE_MIN_NANOS) {
             environment.executor().execute(() -> run(each));
             return;
@@ -582,7 +583,7 @@ public final class CompactionManager implements Compactions {
         }
         synchronized (this) {
             throughput = mebibytes;
-            throttle.set(mebibytes * MIB);
+            throttle.setBytesPerSecond(mebibytes * MIB);
             running.values().forEach(this::goOn);
         }
     }

@@ -1,5 +1,7 @@
 package io.helenus.engine.messaging;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Runs things later: a scheduled executor in a real node, virtual time in a simulation.
@@ -14,5 +16,20 @@ public interface Timer {
     /// @return cancels it, but does nothing on any other thread; null if nothing was planned
     default @Nullable Runnable afterHere(long delayNanos, Runnable action) {
         return null;
+    }
+
+    /// Blocks the calling thread, which should be a virtual one. An interrupt does not end the wait.
+    default void sleep(long nanos) {
+        Thread waiting = Thread.currentThread();
+        AtomicBoolean isOver = new AtomicBoolean();
+        after(
+                nanos,
+                () -> {
+                    isOver.set(true);
+                    LockSupport.unpark(waiting);
+                });
+        while (!isOver.get()) {
+            LockSupport.park(this);
+        }
     }
 }

@@ -274,8 +274,7 @@ public final class Node implements AutoCloseable {
                         agreed.service(),
                         coordinator,
                         handoff.hints(),
-                        NodeThreads.virtualThreadPerTask("helenus-activation"),
-                        options.cluster().streamBytesPerSecond());
+                        NodeThreads.virtualThreadPerTask("helenus-activation"));
         boolean alone =
                 startInternode(opened, placed, handoff, coordinator, viewBuilds, activation);
         upkeep.finishBatches(coordinator);
@@ -674,7 +673,8 @@ public final class Node implements AutoCloseable {
                 messages -> {
                     Objects.requireNonNull(admin).connect(messages);
                     Objects.requireNonNull(backups).connect(messages);
-                    activation.connect(messages);
+                    activation.connect(
+                            messages, Objects.requireNonNull(peers.transfers()).throttle());
                     restore.connect(messages, peers::isUp);
                 });
         return !agreed.hasOthers();

@@ -12,7 +12,6 @@
 /// | `SyncSession` | makes the copied rows durable; fails if a target has restarted meanwhile |
 /// | `DurabilityBarrier` | makes nodes fsync everything they have acknowledged (the verb `SYNC`) |
 /// | `PaxosStateFilter` | selects the Paxos state that is streamed with a keyspace |
-/// | `Throttle` | limits bytes per second by blocking its callers |
 ///
 /// `ReplicaSync` builds no Merkle trees, so it also works with nodes of earlier releases. It reads each range from all
 /// replicas one page at a time: digests while they agree, and full pages where they differ. It merges those pages and

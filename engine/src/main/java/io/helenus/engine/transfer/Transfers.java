@@ -8,9 +8,9 @@ import io.helenus.engine.messaging.RequestFailure;
 import io.helenus.engine.messaging.ResponseHandler;
 import io.helenus.engine.messaging.Verb;
 import io.helenus.engine.repair.ReplicaSync;
-import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.transfer.TransferException.Reason;
+import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -53,7 +53,9 @@ public final class Transfers implements AutoCloseable {
         this.sync = sync;
         throttle =
                 new Throttle(
-                        environment.bytesPerSecond(), environment.nanoTime(), environment.timer());
+                        environment.bytesPerSecond(),
+                        environment.nanoTime(),
+                        environment.timer()::sleep);
         sender = new SSTableSender(environment, this::isUp);
     }
 

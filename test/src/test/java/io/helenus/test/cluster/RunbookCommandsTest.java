@@ -2,6 +2,11 @@ package io.helenus.test.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.metadata.Node;
+import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.ServerProgram;
 import io.helenus.test.node.Waiting;
 import io.helenus.testing.Reserved;
@@ -19,7 +24,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The steps of a Cassandra runbook that take a node out of service, on two server processes.
+/// The steps of Cassandra runbooks, on two server processes.
 @EnabledOnOs(OS.LINUX) // where all of 127.0.0.0/8 is this machine
 @Tag("ci")
 final class RunbookCommandsTest {
@@ -48,14 +53,52 @@ final class RunbookCommandsTest {
         }
     }
 
-    private ServerProgram start(int node) throws IOException, InterruptedException {
+    /// At the configured rate, the repair of the row that the second node misses would take 17 minutes.
+    @Test
+    void theStreamThroughputAppliesToEnablingTransactions()
+            throws IOException, InterruptedException {
+        try (ServerProgram first = start(1, "stream_throughput_outbound=1KiB/s");
+                ServerProgram _ = start(2);
+                CqlSession session = PatientDriver.open(first.client())) {
+            awaitSecond("UN");
+            session.execute(
+                    "CREATE KEYSPACE k WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 2}");
+            session.execute("CREATE TABLE k.t (p int PRIMARY KEY, v text)");
+            nodetool(1, "disablehandoff");
+            nodetool(2, "disablegossip");
+            awaitSecond("DN");
+            Node coordinator = session.getMetadata().findNode(first.client()).orElseThrow();
+            session.execute(
+                    SimpleStatement.newInstance(
+                                    "INSERT INTO k.t (p, v) VALUES (1, ?)", "x".repeat(1 << 20))
+                            .setConsistencyLevel(ConsistencyLevel.ONE)
+                            .setNode(coordinator));
+            nodetool(2, "enablegossip");
+            awaitSecond("UN");
+
+            nodetool(1, "setstreamthroughput", "0");
+            session.execute("ALTER TABLE k.t WITH transactional_mode = 'full'");
+
+            Waiting.until(
+                    "activated",
+                    () ->
+                            first.logged().contains("k.t now accepts transactions")
+                                    ? null
+                                    : first.logged());
+        }
+    }
+
+    private ServerProgram start(int node, String... settings)
+            throws IOException, InterruptedException {
         ServerProgram server =
                 new ServerProgram(
                         directory.resolve("node" + node),
                         new InetSocketAddress(network + node, 9042),
                         new InetSocketAddress(network + node, 7000),
                         List.of(network + 1));
-        server.start("start_admin=true", "admin_address=" + network + node);
+        List<String> all = new ArrayList<>(List.of(settings));
+        all.addAll(List.of("start_admin=true", "admin_address=" + network + node));
+        server.start(all.toArray(String[]::new));
         server.awaitReady();
         return server;
     }

@@ -28,7 +28,7 @@ record Endpoint(
         ClientSecurity security,
         PageReader pages,
         int maxPageRows,
-        Throttle throttle)
+        ScanThrottle throttle)
         implements AutoCloseable {
 
     DefaultConsistencyLevel consistency() {

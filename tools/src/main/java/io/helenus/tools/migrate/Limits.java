@@ -51,7 +51,7 @@ final class Limits {
         return rowsPerSecond == 0 ? pageRows : Math.clamp(rowsPerSecond / parallel, 1, pageRows);
     }
 
-    Throttle newThrottle() {
-        return new Throttle(rowsPerSecond, mibPerSecond * BYTES_PER_MIB, System.nanoTime());
+    ScanThrottle newThrottle() {
+        return new ScanThrottle(rowsPerSecond, mibPerSecond * BYTES_PER_MIB, System::nanoTime);
     }
 }

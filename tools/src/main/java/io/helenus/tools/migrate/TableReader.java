@@ -234,7 +234,7 @@ final class TableReader {
                 AsyncResultSet page = cluster.pages().next(cluster.session(), statement);
                 int count = page.remaining();
                 long bytes = decodePage(page, rows);
-                cluster.throttle().charge(count, bytes, requestNanos);
+                cluster.throttle().charge(count, bytes, System.nanoTime() - requestNanos);
                 ByteBuffer state = page.getExecutionInfo().getPagingState();
                 int pageRows =
                         Math.min(

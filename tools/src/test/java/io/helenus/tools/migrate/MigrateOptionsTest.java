@@ -72,14 +72,21 @@ class MigrateOptionsTest {
 
     @Test
     void theStricterRateDelaysTheNextPage() {
-        Throttle throttle = new Throttle(100, 1000, 0);
+        long[] now = {0};
+        ScanThrottle throttle = new ScanThrottle(100, 1000, () -> now[0]);
 
         throttle.charge(100, 10, 0);
         throttle.charge(1, 2000, 0);
-        assertThat(throttle.delayNanos(SECOND)).isEqualTo(2 * SECOND);
+        now[0] = SECOND;
+        assertThat(throttle.delayNanos()).isEqualTo(2 * SECOND);
 
-        throttle.charge(50, 0, 60 * SECOND);
-        assertThat(throttle.delayNanos(60 * SECOND)).isEqualTo(SECOND / 2);
+        now[0] = 60 * SECOND;
+        throttle.charge(50, 0, 0);
+        assertThat(throttle.delayNanos()).isEqualTo(SECOND / 2);
+
+        now[0] = 90 * SECOND;
+        throttle.charge(100, 0, SECOND / 4);
+        assertThat(throttle.delayNanos()).isEqualTo(3 * SECOND / 4);
     }
 
     @Test

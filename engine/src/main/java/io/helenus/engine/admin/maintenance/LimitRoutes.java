@@ -6,7 +6,7 @@ import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.placement.RequestTimeouts;
-import io.helenus.engine.repair.Throttle;
+import io.helenus.engine.util.throttle.Throttle;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

@@ -12,8 +12,8 @@ import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.metrics.registry.MetricRegistry;
 import io.helenus.engine.node.NodeThreads;
-import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.UUID;
@@ -83,7 +83,8 @@ public final class BackupWiring implements AutoCloseable {
     }
 
     static Throttle newThrottle(NodeLocation location, Timer timer) {
-        return new Throttle(location.settings().backupBytesPerSecond(), System::nanoTime, timer);
+        return new Throttle(
+                location.settings().backupBytesPerSecond(), System::nanoTime, timer::sleep);
     }
 
     /// Registers the verbs.

@@ -5,8 +5,8 @@ import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Verb;
 import io.helenus.engine.repair.ReplicaSyncException;
 import io.helenus.engine.repair.ReplicaSyncException.Reason;
-import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.replica.ReplicaServer;
+import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.file.ColdReadException;
 import io.helenus.sstable.file.CorruptSSTableException;
@@ -64,10 +64,11 @@ public final class RepairServer {
     public RepairServer(
             RepairEnvironment environment, long bytesPerSecond, long autoBytesPerSecond) {
         automaticThrottle =
-                new Throttle(autoBytesPerSecond, environment.nanoTime(), environment.timer());
+                new Throttle(
+                        autoBytesPerSecond, environment.nanoTime(), environment.timer()::sleep);
         this.environment = environment;
         coldObjects = new ColdObjectChecks(environment.nanoTime());
-        throttle = new Throttle(bytesPerSecond, environment.nanoTime(), environment.timer());
+        throttle = new Throttle(bytesPerSecond, environment.nanoTime(), environment.timer()::sleep);
     }
 
     public void connect(Messenger messages) {

@@ -9,9 +9,9 @@ import io.helenus.engine.repair.ReplicaSyncException.Reason;
 import io.helenus.engine.repair.RowExchange;
 import io.helenus.engine.repair.SyncRanges;
 import io.helenus.engine.repair.SyncSession;
-import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.replica.protocol.KeyRange;
 import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.BufferUnderflowException;
@@ -101,7 +101,9 @@ public final class SegmentRepair {
         this.counters = counters;
         this.isCancelled = isCancelled;
         environment = server.environment();
-        pace = new Throttle(mode.bytesPerSecond(), environment.nanoTime(), environment.timer());
+        pace =
+                new Throttle(
+                        mode.bytesPerSecond(), environment.nanoTime(), environment.timer()::sleep);
         openedAtNanos = environment.nanoTime().getAsLong();
     }
 

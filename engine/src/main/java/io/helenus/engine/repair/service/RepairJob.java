@@ -5,7 +5,6 @@ import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.repair.ReplicaSyncException;
 import io.helenus.engine.repair.ReplicaSyncException.Reason;
-import io.helenus.engine.repair.Throttle;
 import io.helenus.engine.repair.merkle.RepairCounters;
 import io.helenus.engine.repair.merkle.RepairEnvironment;
 import io.helenus.engine.repair.merkle.RepairServer;
@@ -213,7 +212,7 @@ final class RepairJob {
                     break;
                 }
                 obstacle = message;
-                new Throttle(0, environment.nanoTime(), environment.timer()).pause(backoffNanos);
+                environment.timer().sleep(backoffNanos);
                 backoffNanos = Math.min(BACKOFF_NANOS_MAX, 2 * backoffNanos);
             }
         }

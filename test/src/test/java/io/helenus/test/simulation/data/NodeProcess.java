@@ -418,8 +418,8 @@ public final class NodeProcess {
                         threads);
         handoff.deliverWith(coordinator::deliver);
         startRepair(coordinator, handoff, messages);
-        activation = new ActivationService(epochs, coordinator, handoff, threads, 0);
-        activation.connect(messages);
+        activation = new ActivationService(epochs, coordinator, handoff, threads);
+        activation.connect(messages, transfers().throttle());
         activation.changed(node.state());
         messages.start();
         service.joined(AgreedCluster.ID);

@@ -1,0 +1,80 @@
+package io.helenus.engine.util.throttle;
+
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+
+/// Limits the combined bytes per second of its callers. Idle time earns no credit, so no burst follows a pause. Any
+/// thread.
+public final class Throttle {
+    private static final long SECOND = 1_000_000_000;
+    private static final long SLACK_NANOS = 2_000_000;
+
+    private final LongSupplier nanoTime;
+    private final LongConsumer sleep;
+    private volatile long bytesPerSecond;
+    private long freeAtNanos; // guarded by this: when the rate has caught up with the counted bytes
+
+    /// @param bytesPerSecond 0 for no limit
+    /// @param sleep blocks the caller for a number of nanoseconds
+    public Throttle(long bytesPerSecond, LongSupplier nanoTime, LongConsumer sleep) {
+        this.bytesPerSecond = bytesPerSecond;
+        this.nanoTime = nanoTime;
+        this.sleep = sleep;
+        freeAtNanos = nanoTime.getAsLong();
+    }
+
+    /// A throttle for callers that use [#reserve] and wait in their own way.
+    public static Throttle nonBlocking(long bytesPerSecond, LongSupplier nanoTime) {
+        return new Throttle(
+                bytesPerSecond,
+                nanoTime,
+                _ -> {
+                    throw new IllegalStateException("This throttle cannot block");
+                });
+    }
+
+    public long bytesPerSecond() {
+        return bytesPerSecond;
+    }
+
+    /// Applies to the bytes from now on; callers that are waiting already are not woken.
+    public synchronized void setBytesPerSecond(long changed) {
+        bytesPerSecond = changed;
+        freeAtNanos = nanoTime.getAsLong();
+    }
+
+    /// Counts bytes without blocking.
+    ///
+    /// @param elapsedNanos time that the caller has already spent on these bytes, which shortens the wait
+    /// @return nanoseconds to wait before the next bytes
+    public synchronized long reserve(long bytes, long elapsedNanos) {
+        if (bytesPerSecond == 0) {
+            return 0;
+        }
+        long now = nanoTime.getAsLong();
+        long from = freeAtNanos - now > -elapsedNanos ? freeAtNanos : now - elapsedNanos;
+        freeAtNanos = from + (long) ((double) bytes / bytesPerSecond * SECOND);
+        return Math.max(0, freeAtNanos - now);
+    }
+
+    /// Nanoseconds until the rate allows more bytes.
+    public synchronized long delayNanos() {
+        return Math.max(0, freeAtNanos - nanoTime.getAsLong());
+    }
+
+    /// Counts bytes, and blocks until the rate allows more.
+    public void passed(long bytes) {
+        if (bytesPerSecond != 0) {
+            sleep.accept(reserve(bytes, 0));
+        }
+    }
+
+    /// Like [#passed], for many small amounts: the caller's working time counts, and it blocks only once it is some
+    /// milliseconds ahead.
+    public void charge(long bytes) {
+        long ahead = bytesPerSecond == 0 ? 0 : reserve(bytes, SLACK_NANOS);
+        if (ahead > SLACK_NANOS) {
+            sleep.accept(ahead);
+        }
+    }
+}
