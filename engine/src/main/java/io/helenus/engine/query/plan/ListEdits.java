@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What a statement has done so far to the lists of one row: `SET l = l + [3], l[2] = 4` changes the element that it
@@ -37,6 +38,9 @@ final class ListEdits {
     /// By column id, then by the path of the element, in the order of the list.
     private final Map<Integer, TreeMap<byte[], Edit>> edits = new HashMap<>();
 
+    /// By column id, so that a list is read from its replicas once.
+    private final Map<Integer, List<StoredValues.Element>> storedLists = new HashMap<>();
+
     /// @param length of the value; less than zero deletes the element
     void put(ColumnSchema column, ByteWriter path, byte[] value, int offset, int length) {
         Charge.memory(EDIT_BYTES + Math.max(0, length), "list elements");
@@ -46,7 +50,10 @@ final class ListEdits {
     }
 
     /// The elements of the list as they are with the edits.
-    List<StoredValues.Element> over(ColumnSchema column, List<StoredValues.Element> stored) {
+    List<StoredValues.Element> over(
+            ColumnSchema column, Supplier<List<StoredValues.Element>> read) {
+        List<StoredValues.Element> stored =
+                storedLists.computeIfAbsent(column.id(), _ -> read.get());
         TreeMap<byte[], Edit> changed = edits.get(column.id());
         if (changed == null) {
             return stored;

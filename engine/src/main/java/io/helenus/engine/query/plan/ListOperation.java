@@ -1,5 +1,6 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
@@ -8,8 +9,10 @@ import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
 import io.helenus.sstable.model.ByteWriter;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// What a statement does to elements of a list that it names by index or value: these have to be
@@ -20,10 +23,10 @@ abstract class ListOperation extends ColumnOperation.Complex {
     }
 
     final List<StoredValues.Element> elements(Workspace workspace) {
-        List<StoredValues.Element> stored =
-                workspace.stored().elements(workspace.partition, workspace.position, column);
+        Supplier<List<StoredValues.Element>> stored =
+                () -> workspace.stored().elements(workspace.partition, workspace.position, column);
         ListEdits edits = workspace.listEdits;
-        return edits == null ? stored : edits.over(column, stored);
+        return edits == null ? stored.get() : edits.over(column, stored);
     }
 
     /// The element at the index that the term says.
@@ -111,6 +114,9 @@ abstract class ListOperation extends ColumnOperation.Complex {
 
     /// `column = column - value`: all elements that equal one of the value's.
     static final class Discard extends ListOperation {
+        /// Units of work for one search in a sorted set.
+        private static final int SEARCH_WORK = 64;
+
         private final ValueTerm value;
 
         Discard(ColumnSchema column, ValueTerm value) {
@@ -125,16 +131,21 @@ abstract class ListOperation extends ColumnOperation.Complex {
             if (!slice.hasBytes()) {
                 return;
             }
-            List<byte[]> unwanted = new ArrayList<>();
+            List<StoredValues.Element> elements = elements(workspace);
+            if (elements.isEmpty()) {
+                return;
+            }
+            Charge.work((long) SEARCH_WORK * (elements.size() + slice.length() / Integer.BYTES));
+            CqlType type = column.type().subTypes().getFirst();
+            Set<byte[]> unwanted = new TreeSet<>(type::compare);
             Elements given =
                     new Elements()
                             .wrap(column.type(), slice.array(), slice.offset(), slice.length());
             while (given.next()) {
                 unwanted.add(given.toBytes());
             }
-            CqlType type = column.type().subTypes().getFirst();
-            for (StoredValues.Element element : elements(workspace)) {
-                if (unwanted.stream().anyMatch(v -> type.compare(v, element.value()) == 0)) {
+            for (StoredValues.Element element : elements) {
+                if (unwanted.contains(element.value())) {
                     write(workspace, times, element, null, out);
                 }
             }
