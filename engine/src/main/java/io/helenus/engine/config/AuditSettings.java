@@ -5,7 +5,6 @@ import io.helenus.engine.audit.AuditFilter;
 import io.helenus.engine.audit.AuditOptions;
 import io.helenus.engine.audit.RollCycle;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -17,7 +16,6 @@ final class AuditSettings {
     private static final String LOGGER_PACKAGE = "org.apache.cassandra.audit.";
     private static final List<String> LOGGERS = List.of("FileAuditLogger", "BinAuditLogger");
 
-    private final List<Setting<?>> all = new ArrayList<>();
     private final Setting<Boolean> enabled;
     private final Setting<Path> directory;
     private final Selection<String> keyspaces;
@@ -39,13 +37,12 @@ final class AuditSettings {
         enabled = add("enabled", ValueKind.booleans(), defaults.enabled());
         var _ = add("logger", loggers(), LOGGERS.getFirst());
         directory =
-                new Setting<>(
+                Setting.derived(
                         SECTION + "audit_logs_dir",
                         ValueKind.paths(),
                         values ->
                                 values.get(Setting.DATA_FILE_DIRECTORIES)
                                         .resolve(defaults.directory()));
-        all.add(directory);
         keyspaces = selection("keyspaces", names(), defaults.filter().keyspaces());
         categories = selection("categories", categories(), defaults.filter().categories());
         users = selection("users", names(), defaults.filter().users());
@@ -63,9 +60,7 @@ final class AuditSettings {
     }
 
     private <T> Setting<T> add(String name, ValueKind<T> kind, T byDefault) {
-        Setting<T> setting = new Setting<>(SECTION + name, kind, _ -> byDefault);
-        all.add(setting);
-        return setting;
+        return Setting.of(SECTION + name, kind, byDefault);
     }
 
     /// Both of Cassandra's loggers mean the same here, so that its settings can be copied.
@@ -129,10 +124,6 @@ final class AuditSettings {
                         sizes.reader().read(text.matches("\\d+") ? text + "B" : text, machine),
                 sizes.writer(),
                 false);
-    }
-
-    List<Setting<?>> all() {
-        return List.copyOf(all);
     }
 
     AuditOptions options(SettingValues values) {

@@ -7,30 +7,28 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The settings that say how clients log in.
+/// The settings of client authentication.
 final class AuthenticationSettings {
-    private static final String VALIDATOR = "SpiffeCertificateValidator";
+    private static final String VALIDATOR = "authenticator.parameters.validator_class_name";
 
-    private final Setting<AuthenticatorKind> authenticator =
-            new Setting<>(
-                    "authenticator.class_name",
-                    new ValueKind<>((text, _) -> kind(text), AuthenticatorKind::simpleName, false),
-                    _ -> AuthenticatorKind.ALLOW_ALL);
-    private final Setting<String> validator =
-            new Setting<>(
-                    "authenticator.parameters.validator_class_name",
-                    new ValueKind<>((text, _) -> validator(text), name -> name, false),
-                    _ -> VALIDATOR);
-    private final Setting<Boolean> transitional =
-            new Setting<>("auth_transitional_mode", ValueKind.booleans(), _ -> false);
+    private final Setting<AuthenticatorKind> authenticator;
+    private final Setting<Boolean> transitional;
 
-    List<Setting<?>> all() {
-        return List.of(authenticator, validator, transitional);
+    AuthenticationSettings() {
+        authenticator =
+                Setting.of(
+                        "authenticator.class_name",
+                        new ValueKind<>(
+                                (text, _) -> kind(text), AuthenticatorKind::simpleName, false),
+                        AuthenticatorKind.ALLOW_ALL);
+        var _ = AuthorizationSettings.className(VALIDATOR, List.of("SpiffeCertificateValidator"));
+        transitional = Setting.of("auth_transitional_mode", ValueKind.booleans(), false);
     }
 
     private static AuthenticatorKind kind(String text) throws InvalidValueException {
         for (AuthenticatorKind kind : AuthenticatorKind.values()) {
-            if (names(text, kind.simpleName())) {
+            String name = kind.simpleName();
+            if (text.equals(name) || text.equals(AuthenticatorKind.PACKAGE + name)) {
                 return kind;
             }
         }
@@ -38,17 +36,6 @@ final class AuthenticationSettings {
                 Arrays.stream(AuthenticatorKind.values())
                         .map(AuthenticatorKind::simpleName)
                         .collect(Collectors.joining(", ", "one of ", "")));
-    }
-
-    private static String validator(String text) throws InvalidValueException {
-        if (!names(text, VALIDATOR)) {
-            throw new InvalidValueException(VALIDATOR);
-        }
-        return VALIDATOR;
-    }
-
-    private static boolean names(String text, String simpleName) {
-        return text.equals(simpleName) || text.equals(AuthenticatorKind.PACKAGE + simpleName);
     }
 
     /// Adds the conflicts with other settings to `problems`.

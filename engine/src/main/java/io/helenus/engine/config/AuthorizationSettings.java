@@ -13,45 +13,47 @@ final class AuthorizationSettings {
     private static final String ALLOW_ALL = "AllowAll";
     private static final String ENFORCING = "Cassandra";
 
-    private final Setting<String> authorizer = authorizer("authorizer", "Authorizer");
-    private final Setting<String> roleManager =
-            className("role_manager", List.of("CassandraRoleManager"));
-    private final Setting<String> network = authorizer("network_authorizer", "NetworkAuthorizer");
-    private final Setting<String> cidr = authorizer("cidr_authorizer", "CIDRAuthorizer");
-    private final Setting<CidrMode> cidrMode =
-            new Setting<>(
-                    "cidr_authorizer.parameters.cidr_authorizer_mode",
-                    new ValueKind<>((text, _) -> cidrMode(text), CidrMode::name, false),
-                    _ -> CidrMode.MONITOR);
-    private final Setting<Boolean> cidrSuperusers =
-            new Setting<>(
-                    "cidr_authorizer.parameters.cidr_checks_for_superusers",
-                    ValueKind.booleans(),
-                    _ -> false);
+    private final Setting<String> authorizer;
+    private final Setting<String> network;
+    private final Setting<String> cidr;
+    private final Setting<CidrMode> cidrMode;
+    private final Setting<Boolean> cidrSuperusers;
 
-    List<Setting<?>> all() {
-        return List.of(authorizer, roleManager, network, cidr, cidrMode, cidrSuperusers);
+    AuthorizationSettings() {
+        authorizer = authorizer("authorizer", "Authorizer");
+        var _ = className("role_manager" + CLASS_NAME, List.of("CassandraRoleManager"));
+        network = authorizer("network_authorizer", "NetworkAuthorizer");
+        cidr = authorizer("cidr_authorizer", "CIDRAuthorizer");
+        cidrMode =
+                Setting.of(
+                        "cidr_authorizer.parameters.cidr_authorizer_mode",
+                        new ValueKind<>((text, _) -> cidrMode(text), CidrMode::name, false),
+                        CidrMode.MONITOR);
+        cidrSuperusers =
+                Setting.of(
+                        "cidr_authorizer.parameters.cidr_checks_for_superusers",
+                        ValueKind.booleans(),
+                        false);
     }
 
     private static Setting<String> authorizer(String section, String suffix) {
-        return className(section, List.of(ALLOW_ALL + suffix, ENFORCING + suffix));
+        return className(section + CLASS_NAME, List.of(ALLOW_ALL + suffix, ENFORCING + suffix));
     }
 
-    /// @param classes Cassandra's, without their package; the first is the default
-    private static Setting<String> className(String section, List<String> classes) {
+    /// Declares a setting that names a class of Cassandra's package `auth`.
+    ///
+    /// @param classes without their package; the first is the default
+    static Setting<String> className(String name, List<String> classes) {
         ValueKind.Reader<String> reader =
                 (text, _) -> {
-                    for (String name : classes) {
-                        if (text.equals(name) || text.equals(AuthenticatorKind.PACKAGE + name)) {
-                            return name;
+                    for (String known : classes) {
+                        if (text.equals(known) || text.equals(AuthenticatorKind.PACKAGE + known)) {
+                            return known;
                         }
                     }
                     throw new InvalidValueException(String.join(" or ", classes));
                 };
-        return new Setting<>(
-                section + CLASS_NAME,
-                new ValueKind<>(reader, name -> name, false),
-                _ -> classes.getFirst());
+        return Setting.of(name, new ValueKind<>(reader, text -> text, false), classes.getFirst());
     }
 
     private static CidrMode cidrMode(String text) throws InvalidValueException {

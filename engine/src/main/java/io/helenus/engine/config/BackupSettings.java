@@ -13,47 +13,44 @@ final class BackupSettings {
     private static final Duration DURATION_MAX = Duration.ofDays(36_500);
 
     final Setting<Optional<StoreLocation>> location =
-            new Setting<>("backup_location", locations(), _ -> Optional.empty());
+            Setting.of("backup_location", locations(), Optional.empty());
 
     final Setting<Duration> interval =
-            new Setting<>(
+            Setting.of(
                     "backup_interval",
                     ValueKind.durations(Duration.ZERO, DURATION_MAX),
-                    _ -> Duration.ZERO);
+                    Duration.ZERO);
     final Setting<Duration> retention =
-            new Setting<>(
+            Setting.of(
                     "backup_retention",
                     ValueKind.durations(Duration.ZERO, DURATION_MAX),
-                    _ -> Duration.ofDays(7));
+                    Duration.ofDays(7));
     final Setting<Long> throughput =
-            new Setting<>(
-                    "backup_throughput", ValueKind.rates(0, 1_000_000 * MIB, KIB), _ -> 64 * MIB);
+            Setting.of("backup_throughput", ValueKind.rates(0, 1_000_000 * MIB, KIB), 64 * MIB);
     final Setting<Long> coldCacheSize =
-            new Setting<>(
+            Setting.of(
                     "cold_storage_cache_size",
                     ValueKind.sizes(4 * MIB, 262_144 * MIB, 1),
-                    _ -> 1_024 * MIB);
+                    1_024 * MIB);
 
     private final Setting<Duration> archiveRetention =
-            new Setting<>(
+            Setting.of(
                     "archive_retention",
                     ValueKind.durations(Duration.ZERO, Duration.ofDays(3650)),
-                    _ -> Duration.ofDays(7));
+                    Duration.ofDays(7));
     private final Setting<Duration> archiveBaseInterval =
-            new Setting<>(
+            Setting.of(
                     "archive_base_interval",
                     ValueKind.durations(Duration.ofSeconds(1), Duration.ofDays(365)),
-                    _ -> Duration.ofDays(1));
+                    Duration.ofDays(1));
     private final Setting<Duration> archiveUploadInterval =
-            new Setting<>(
+            Setting.of(
                     "archive_upload_interval",
                     ValueKind.durations(Duration.ofMillis(100), Duration.ofHours(1)),
-                    _ -> Duration.ofSeconds(15));
+                    Duration.ofSeconds(15));
     private final Setting<Long> archiveBacklog =
-            new Setting<>(
-                    "archive_max_backlog",
-                    ValueKind.sizes(MIB, 16_777_216 * MIB, 1),
-                    _ -> 8_192 * MIB);
+            Setting.of(
+                    "archive_max_backlog", ValueKind.sizes(MIB, 16_777_216 * MIB, 1), 8_192 * MIB);
 
     ArchiveOptions archive(SettingValues values) {
         return new ArchiveOptions(
@@ -61,19 +58,6 @@ final class BackupSettings {
                 values.get(archiveBaseInterval),
                 values.get(archiveUploadInterval),
                 values.get(archiveBacklog));
-    }
-
-    List<Setting<?>> all() {
-        return List.of(
-                location,
-                interval,
-                retention,
-                throughput,
-                coldCacheSize,
-                archiveRetention,
-                archiveBaseInterval,
-                archiveUploadInterval,
-                archiveBacklog);
     }
 
     /// Adds the problems of settings that depend on each other.

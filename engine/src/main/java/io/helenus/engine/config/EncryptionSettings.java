@@ -12,20 +12,16 @@ final class EncryptionSettings {
     private static final String SECTION = "transparent_data_encryption_options.";
 
     private final Setting<Boolean> enabled =
-            new Setting<>(SECTION + "enabled", ValueKind.booleans(), _ -> false);
+            Setting.of(SECTION + "enabled", ValueKind.booleans(), false);
     private final Setting<Optional<Path>> keyFile =
-            new Setting<>(SECTION + "key_file", ValueKind.optionalFiles(), _ -> Optional.empty());
+            Setting.of(SECTION + "key_file", ValueKind.optionalFiles(), Optional.empty());
 
     /// Redacted, because a command may contain a token or the key itself.
     private final Setting<Optional<String>> keyCommand =
-            new Setting<>(SECTION + "key_command", ValueKind.secrets(), _ -> Optional.empty());
+            Setting.of(SECTION + "key_command", ValueKind.secrets(), Optional.empty());
 
     private final Setting<List<Path>> previousKeyFiles =
-            new Setting<>(SECTION + "previous_key_files", ValueKind.fileLists(), _ -> List.of());
-
-    List<Setting<?>> all() {
-        return List.of(enabled, keyFile, keyCommand, previousKeyFiles);
-    }
+            Setting.of(SECTION + "previous_key_files", ValueKind.fileLists(), List.of());
 
     /// Adds the conflicts among these settings to `problems`.
     void check(SettingValues values, List<String> problems) {

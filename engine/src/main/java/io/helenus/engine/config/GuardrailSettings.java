@@ -37,12 +37,11 @@ public final class GuardrailSettings {
         for (Threshold threshold : Threshold.values()) {
             ValueKind<Long> kind = threshold == Threshold.COLLECTION_SIZE ? sizes : counts;
             for (String name : List.of(threshold.label() + WARN, threshold.label() + FAIL)) {
-                thresholdSettings.put(name, new Setting<>(name, kind, _ -> Threshold.NONE));
+                thresholdSettings.put(name, Setting.of(name, kind, Threshold.NONE));
             }
         }
         for (Feature feature : Feature.values()) {
-            featureSettings.put(
-                    feature, new Setting<>(feature.setting(), ValueKind.booleans(), _ -> true));
+            featureSettings.put(feature, Setting.of(feature.setting(), ValueKind.booleans(), true));
         }
         for (String name :
                 List.of(
@@ -50,12 +49,11 @@ public final class GuardrailSettings {
                         "read" + DISALLOWED,
                         "write" + WARNED,
                         "write" + DISALLOWED)) {
-            levelSettings.put(name, new Setting<>(name, levels, _ -> List.of()));
+            levelSettings.put(name, Setting.of(name, levels, List.of()));
         }
     }
 
-    /// In the order of `conf/helenus.yaml`.
-    List<Setting<?>> all() {
+    private List<Setting<?>> all() {
         List<Setting<?>> all = new ArrayList<>(thresholdSettings.values());
         all.addAll(featureSettings.values());
         all.addAll(levelSettings.values());

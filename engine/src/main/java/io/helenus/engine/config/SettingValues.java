@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/// The values of all settings: those that were given, and the defaults of the others. One thread
-/// while it is filled, immutable then.
+/// The values of all settings: those that were given, and the defaults of the others. It is filled by one
+/// thread, and immutable afterwards.
 final class SettingValues {
     private final Machine machine;
     private final Map<Setting<?>, Object> given = new HashMap<>();
@@ -31,7 +31,7 @@ final class SettingValues {
     <T> T get(Setting<T> setting) {
         Object value = given.get(setting);
         if (value == null) {
-            return setting.byDefault().apply(this);
+            return setting.defaultValue(this);
         }
         @SuppressWarnings("unchecked") // put() is the only one that writes, and its types agree
         T typed = (T) value;

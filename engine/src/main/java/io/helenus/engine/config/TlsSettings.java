@@ -5,11 +5,9 @@ import io.helenus.engine.tls.TlsOptions;
 import io.helenus.engine.tls.TlsOptions.ClientAuth;
 import io.helenus.engine.tls.TlsOptions.Scope;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of one TLS section, `client_encryption_options` or `server_encryption_options`.
@@ -22,7 +20,6 @@ final class TlsSettings {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
     private final String section;
-    private final List<Setting<?>> all = new ArrayList<>();
     private final Setting<Scope> scope;
     private final Setting<Boolean> optional;
     private final Store keystore;
@@ -57,7 +54,9 @@ final class TlsSettings {
                 isInternode
                         ? add("internode_encryption", ValueKind.constants(Scope.class), Scope.NONE)
                         : add("enabled", allOrNone(), Scope.NONE);
-        optional = derived("optional", ValueKind.booleans(), this::isOptionalByDefault);
+        optional =
+                Setting.derived(
+                        section + ".optional", ValueKind.booleans(), this::isOptionalByDefault);
         keystore = store("keystore");
         certificate = add("certificate", ValueKind.optionalFiles(), Optional.empty());
         outbound = isInternode ? store("outbound_keystore") : null;
@@ -93,14 +92,7 @@ final class TlsSettings {
     }
 
     private <T> Setting<T> add(String name, ValueKind<T> kind, T byDefault) {
-        return derived(name, kind, _ -> byDefault);
-    }
-
-    private <T> Setting<T> derived(
-            String name, ValueKind<T> kind, Function<SettingValues, T> byDefault) {
-        Setting<T> setting = new Setting<>(section + "." + name, kind, byDefault);
-        all.add(setting);
-        return setting;
+        return Setting.of(section + "." + name, kind, byDefault);
     }
 
     private static ValueKind<Scope> allOrNone() {
@@ -140,10 +132,6 @@ final class TlsSettings {
                 },
                 name -> name,
                 false);
-    }
-
-    List<Setting<?>> all() {
-        return List.copyOf(all);
     }
 
     /// As in Cassandra, a node with a key accepts TLS before it requires or initiates it.

@@ -1,9 +1,8 @@
 /// The node's settings, read from `conf/helenus.yaml` and then from the command line.
 ///
 /// [io.helenus.engine.config.Settings] is read once, by the thread that starts a node, before anything
-/// else exists; it is immutable and the node's parts are made from it. All settings are defined in one
-/// list ([io.helenus.engine.config.Setting]), with their defaults and limits. Names are Cassandra's
-/// where they mean the same.
+/// else exists; it is immutable and the node's parts are made from it. Each setting is declared once, as a
+/// [io.helenus.engine.config.Setting] with its default and limits. Names are Cassandra's where they mean the same.
 ///
 /// Startup fails on an unknown name, a value out of range, a duplicate setting or two conflicting settings. The
 /// error names the setting, the value, the limits and the source. All errors are reported, not only the first.
