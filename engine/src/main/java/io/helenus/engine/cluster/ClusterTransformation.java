@@ -4,8 +4,6 @@ import io.helenus.engine.auth.RoleChange;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableRestore;
-import io.helenus.engine.schema.options.ConflictResolution;
-import io.helenus.engine.schema.options.TombstoneGc;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.SortedSet;
@@ -24,8 +22,6 @@ public sealed interface ClusterTransformation {
 
     /// A change of the schema.
     record ChangeSchema(SchemaTransformation change) implements ClusterTransformation {
-        /// Earlier releases refuse a schema with an option that they do not know. The later options are stored
-        /// only if they differ from their defaults.
         @Override
         public int requiredFeatureLevel() {
             TableRestore restore =
@@ -48,17 +44,9 @@ public sealed interface ClusterTransformation {
                         case SchemaTransformation.AlterOptions alter -> alter.options();
                         default -> TableOptions.DEFAULT;
                     };
-            if (options.changeFeed().isEnabled()
-                    || options.isTransactional()
-                    || options.conflictResolution() != ConflictResolution.TIMESTAMP) {
-                return FeatureLevel.FIVE;
-            }
-            if (options.coldStorage().isSet() || restore != null) {
-                return FeatureLevel.FOUR;
-            }
-            return options.tombstoneGc() == TombstoneGc.REPAIR && !options.rateLimit().isSet()
-                    ? ClusterTransformation.super.requiredFeatureLevel()
-                    : FeatureLevel.THREE;
+            return Math.max(
+                    options.requiredFeatureLevel(),
+                    restore == null ? FeatureLevel.INITIAL : FeatureLevel.FOUR);
         }
     }
 

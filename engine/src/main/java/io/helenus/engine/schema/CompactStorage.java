@@ -17,9 +17,6 @@ public enum CompactStorage {
     STATIC,
     DENSE;
 
-    /// Of the option that says it where schemas are stored.
-    static final String OPTION = "compact_storage";
-
     String text() {
         return name().toLowerCase(Locale.ROOT);
     }

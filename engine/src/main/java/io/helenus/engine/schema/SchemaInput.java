@@ -200,6 +200,26 @@ final class SchemaInput {
                 });
     }
 
+    ViewSchema view() {
+        return new ViewSchema(uuid(), string(), bool(), list(SchemaInput::viewCondition));
+    }
+
+    private ViewCondition viewCondition() {
+        List<Integer> columns = list(SchemaInput::u16);
+        boolean isTuple = bool();
+        int operator = u8();
+        ViewCondition.Operator[] operators = ViewCondition.Operator.values();
+        if (operator >= operators.length) {
+            throw new InvalidSchemaBytesException("view with operator " + operator);
+        }
+        List<List<ByteBuffer>> values =
+                list(from -> from.list(each -> ByteBuffer.wrap(each.bytes())));
+        String text = string();
+        return checked(
+                "condition of a view",
+                () -> new ViewCondition(columns, isTuple, operators[operator], values, text));
+    }
+
     KeyspaceSchema keyspace() {
         enter(string(), null);
         String name = keyspace;

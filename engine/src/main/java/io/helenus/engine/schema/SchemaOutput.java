@@ -115,7 +115,7 @@ final class SchemaOutput {
     }
 
     SchemaOutput options(TableOptions options) {
-        Map<String, Object> shown = options.asProperties();
+        Map<String, Object> shown = options.asStored();
         return list(
                 shown.entrySet(),
                 (to, entry) -> {
@@ -140,6 +140,21 @@ final class SchemaOutput {
                 .options(table.options())
                 .list(table.columns(), SchemaOutput::column)
                 .list(table.dropped().values(), SchemaOutput::droppedColumn);
+    }
+
+    SchemaOutput view(ViewSchema view) {
+        return uuid(view.baseId())
+                .string(view.baseName())
+                .bool(view.includesAllColumns())
+                .list(view.conditions(), SchemaOutput::viewCondition);
+    }
+
+    private SchemaOutput viewCondition(ViewCondition condition) {
+        return list(condition.columns(), SchemaOutput::u16)
+                .bool(condition.isTuple())
+                .u8(condition.operator().ordinal())
+                .list(condition.values(), (to, value) -> to.list(value, SchemaOutput::bytes))
+                .string(condition.valueText());
     }
 
     SchemaOutput keyspace(KeyspaceSchema keyspace) {

@@ -92,7 +92,7 @@ final class TableAdditions {
             ViewSchema view = table.view();
             if (view != null) {
                 SchemaOutput bytes = new SchemaOutput(new ByteWriter());
-                ViewCodec.write(view, bytes);
+                bytes.view(view);
                 additions.add(new Addition(table.id(), VIEW, ByteBuffer.wrap(bytes.toBytes())));
             }
             if (MaskCodec.isAny(table.columns())) {
@@ -171,7 +171,7 @@ final class TableAdditions {
                     indexes.put(
                             addition.table(),
                             new Indexes(in.i32(), in.list(TableAdditions::index)));
-            case VIEW -> views.put(addition.table(), ViewCodec.view(in));
+            case VIEW -> views.put(addition.table(), in.view());
             case RESTORE -> restores.put(addition.table(), TableRestore.read(in));
             case INCARNATION -> incarnations.put(addition.table(), in.i64());
             case RETURNED -> hasReturning = true; // the numbers of the columns say the rest

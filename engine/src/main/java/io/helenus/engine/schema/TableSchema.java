@@ -7,13 +7,10 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Names;
 import io.helenus.engine.types.UserType;
 import io.helenus.sstable.model.DroppedCells;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
-import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -24,21 +21,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A table. Immutable, compared by value, shared by all threads.
+/// The definition of a table. It is immutable, compared by value and shared by all threads.
 ///
-/// What requests look up is laid out once: columns by kind in lists whose `get` is an array access,
-/// columns by id in an array, the questions "is there any …" in booleans.
+/// What requests look up is computed once: the columns by kind and by id, and flags such as [#hasMultiCell].
 public final class TableSchema {
-    /// Single-cell columns before multi-cell ones, each by name.
-    private static final Comparator<ColumnSchema> STORED_ORDER =
-            Comparator.comparing(ColumnSchema::isMultiCell)
-                    .thenComparing(ColumnSchema::name, SchemaNames.BYTE_ORDER);
-
-    /// Names that begin with a letter beyond ASCII before the others.
-    private static final Comparator<ColumnSchema> SEEN_ORDER =
-            Comparator.comparing(TableSchema::beginsInAscii)
-                    .thenComparing(ColumnSchema::name, SchemaNames.BYTE_ORDER);
-
     private final UUID id;
     private final String keyspace;
     private final String name;
@@ -81,13 +67,19 @@ public final class TableSchema {
         this.incarnation = builder.incarnation;
 
         Collection<ColumnSchema> all = builder.columns.values();
-        this.partitionKey = ofKind(all, ColumnKind.PARTITION_KEY);
-        this.clustering = ofKind(all, ColumnKind.CLUSTERING);
-        this.statics = ofKind(all, ColumnKind.STATIC);
-        this.regulars = ofKind(all, ColumnKind.REGULAR);
+        this.partitionKey = ColumnSchema.ofKind(all, ColumnKind.PARTITION_KEY);
+        this.clustering = ColumnSchema.ofKind(all, ColumnKind.CLUSTERING);
+        this.statics = ColumnSchema.ofKind(all, ColumnKind.STATIC);
+        this.regulars = ColumnSchema.ofKind(all, ColumnKind.REGULAR);
         this.columns = concat(List.of(partitionKey, clustering, statics, regulars));
         this.selectOrder =
-                concat(List.of(partitionKey, clustering, seen(statics), seen(regulars))).stream()
+                concat(
+                                List.of(
+                                        partitionKey,
+                                        clustering,
+                                        ColumnSchema.inSelectOrder(statics),
+                                        ColumnSchema.inSelectOrder(regulars)))
+                        .stream()
                         .filter(column -> !options.compactStorage().hides(column))
                         .toList();
         this.byName = Map.copyOf(builder.columns);
@@ -134,54 +126,6 @@ public final class TableSchema {
             }
         }
         return new DroppedCells(upTo, absent);
-    }
-
-    private static List<ColumnSchema> ofKind(Collection<ColumnSchema> all, ColumnKind kind) {
-        List<ColumnSchema> found = new ArrayList<>();
-        for (ColumnSchema column : all) {
-            if (column.kind() == kind) {
-                found.add(column);
-            }
-        }
-        found.sort(
-                kind.isPrimaryKey()
-                        ? Comparator.comparingInt(ColumnSchema::position)
-                        : STORED_ORDER);
-        for (int i = 0; kind.isPrimaryKey() && i < found.size(); i++) {
-            if (found.get(i).position() != i) {
-                throw new IllegalArgumentException(
-                        "gap in the primary key at " + found.get(i).name());
-            }
-        }
-        return List.copyOf(found);
-    }
-
-    /// As Cassandra has it, which takes a multi-cell column for one only if its name begins in ASCII.
-    private static List<ColumnSchema> seen(List<ColumnSchema> columns) {
-        List<ColumnSchema> ordered = new ArrayList<>(columns);
-        ordered.sort(Comparator.comparing(ColumnSchema::isMultiCell).thenComparing(SEEN_ORDER));
-        List<ColumnSchema> merged = new ArrayList<>();
-        Deque<ColumnSchema> multiCell = new ArrayDeque<>();
-        for (ColumnSchema column : ordered) {
-            if (column.isMultiCell() && beginsInAscii(column)) {
-                multiCell.add(column);
-            }
-        }
-        for (ColumnSchema column : ordered) {
-            if (column.isMultiCell() && beginsInAscii(column)) {
-                continue;
-            }
-            while (!multiCell.isEmpty() && SEEN_ORDER.compare(multiCell.element(), column) < 0) {
-                merged.add(multiCell.remove());
-            }
-            merged.add(column);
-        }
-        merged.addAll(multiCell);
-        return merged;
-    }
-
-    private static boolean beginsInAscii(ColumnSchema column) {
-        return column.name().isEmpty() || column.name().charAt(0) < 0x80;
     }
 
     private static List<ColumnSchema> concat(List<List<ColumnSchema>> parts) {
@@ -498,11 +442,11 @@ public final class TableSchema {
         }
 
         public Builder compaction(CompactionParams compaction) {
-            return options(options.withCompaction(compaction, options.defaultTimeToLive()));
+            return options(options.with(TableOption.COMPACTION, compaction));
         }
 
         public Builder timeToLive(int seconds) {
-            return options(options.withCompaction(options.compaction(), seconds));
+            return options(options.with(TableOption.DEFAULT_TIME_TO_LIVE, seconds));
         }
 
         public Builder virtual() {

@@ -5,7 +5,8 @@
 /// This package has the model, laid out for lookups on the hot path (columns by id and by kind), and its changes. A
 /// [io.helenus.engine.schema.SchemaTransformation] describes a change in resolved terms: table ids, column ids and
 /// types. The metadata log records transformations, and applying one needs only the preceding schema.
-/// [io.helenus.engine.schema.SchemaCodec] serializes schemas and transformations. Table options are in `options`.
+/// [io.helenus.engine.schema.SchemaCodec] serializes schemas and transformations. Each table option is declared in
+/// [io.helenus.engine.schema.TableOption], and the types of their values are in `options`.
 /// The following subpackages depend on the model, which does not depend on them:
 ///
 /// | package    | job                                                                  |

@@ -8,7 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// What Tab offers after WITH: the options of tables, keyspaces and service levels, and their values.
+/// The completions after WITH: the options of tables, keyspaces and service levels, and their values. The shell does not
+/// depend on the engine, so a test compares the table options with `engine/TABLE_OPTIONS.md`.
 final class PropertyOffers {
     private static final Pattern BEFORE_NAME =
             Pattern.compile(
@@ -27,9 +28,11 @@ final class PropertyOffers {
     private static final List<String> TABLE =
             List.of(
                     "additional_write_policy",
+                    "allow_auto_snapshot",
                     "bloom_filter_fp_chance",
                     "caching",
                     "cdc",
+                    "cold_storage",
                     "comment",
                     "compaction",
                     "compression",
@@ -37,12 +40,15 @@ final class PropertyOffers {
                     "crc_check_chance",
                     "default_time_to_live",
                     "gc_grace_seconds",
+                    "incremental_backups",
                     "max_index_interval",
                     "memtable",
                     "memtable_flush_period_in_ms",
                     "min_index_interval",
+                    "per_partition_rate_limit",
                     "read_repair",
                     "speculative_retry",
+                    "tombstone_gc",
                     "transactional_mode");
 
     private static final Map<String, List<String>> VALUES =
@@ -54,6 +60,13 @@ final class PropertyOffers {
                     Map.entry("cdc", List.of("{'enabled':", "true", "false")),
                     Map.entry("conflict_resolution", List.of("'siblings'", "'timestamp'")),
                     Map.entry("transactional_mode", List.of("'full'", "'off'")),
+                    Map.entry("allow_auto_snapshot", List.of("true", "false")),
+                    Map.entry("incremental_backups", List.of("true", "false")),
+                    Map.entry("cold_storage", List.of("{'after':")),
+                    Map.entry("tombstone_gc", List.of("{'mode':")),
+                    Map.entry(
+                            "per_partition_rate_limit",
+                            List.of("{'max_reads_per_second':", "{'max_writes_per_second':")),
                     Map.entry("durable_writes", List.of("true", "false")),
                     Map.entry("replication", List.of("{'class':")),
                     Map.entry("compaction", List.of("{'class':")),
@@ -80,21 +93,35 @@ final class PropertyOffers {
                                     "SnappyCompressor",
                                     "ZstdCompressor"));
 
-    /// What may stand in a map: by option, and by class.
+    /// The keys of a map, by option.
     private static final Map<String, List<String>> KEYS =
             Map.of(
-                    "replication", List.of("replication_factor"),
-                    "caching", List.of("keys", "rows_per_partition"),
-                    "cdc", List.of("enabled", "postimage", "preimage", "ttl"),
-                    "compression", List.of("chunk_length_in_kb", "enabled"),
+                    "replication",
+                    List.of("replication_factor"),
+                    "caching",
+                    List.of("keys", "rows_per_partition"),
+                    "cdc",
+                    List.of("enabled", "postimage", "preimage", "ttl"),
+                    "compression",
+                    List.of("chunk_length_in_kb", "enabled"),
                     "compaction",
-                            List.of(
-                                    "enabled",
-                                    "log_all",
-                                    "only_purge_repaired_tombstones",
-                                    "tombstone_compaction_interval",
-                                    "tombstone_threshold",
-                                    "unchecked_tombstone_compaction"),
+                    List.of(
+                            "enabled",
+                            "log_all",
+                            "only_purge_repaired_tombstones",
+                            "tombstone_compaction_interval",
+                            "tombstone_threshold",
+                            "unchecked_tombstone_compaction"),
+                    "cold_storage",
+                    List.of("after"),
+                    "per_partition_rate_limit",
+                    List.of("max_reads_per_second", "max_writes_per_second"),
+                    "tombstone_gc",
+                    List.of("mode"));
+
+    /// The further keys of a map, by its class.
+    private static final Map<String, List<String>> CLASS_KEYS =
+            Map.of(
                     "ZstdCompressor", List.of("compression_level"),
                     "LeveledCompactionStrategy", List.of("fanout_size", "sstable_size_in_mb"),
                     "SizeTieredCompactionStrategy",
@@ -120,11 +147,18 @@ final class PropertyOffers {
 
     private static final Map<String, List<String>> KEY_VALUES =
             Map.of(
-                    "keys", List.of("ALL", "NONE"),
-                    "rows_per_partition", List.of("ALL", "NONE"),
-                    "compaction_window_unit", List.of("MINUTES", "HOURS", "DAYS"),
-                    "enabled", List.of("true", "false"),
-                    "log_all", List.of("true", "false"));
+                    "keys",
+                    List.of("ALL", "NONE"),
+                    "mode",
+                    List.of("repair", "timeout"),
+                    "rows_per_partition",
+                    List.of("ALL", "NONE"),
+                    "compaction_window_unit",
+                    List.of("MINUTES", "HOURS", "DAYS"),
+                    "enabled",
+                    List.of("true", "false"),
+                    "log_all",
+                    List.of("true", "false"));
 
     private PropertyOffers() {}
 
@@ -170,7 +204,8 @@ final class PropertyOffers {
         Matcher chosen = CLASS.matcher(inside);
         if (chosen.find()) {
             String name = chosen.group(1);
-            keys.addAll(KEYS.getOrDefault(name.substring(name.lastIndexOf('.') + 1), List.of()));
+            keys.addAll(
+                    CLASS_KEYS.getOrDefault(name.substring(name.lastIndexOf('.') + 1), List.of()));
         } else if (CLASSES.containsKey(option)) {
             keys.add("class");
         }

@@ -213,6 +213,15 @@ class CqlCompleterTest {
                         List.of("'rows_per_partition'")),
                 new Exactly("COPY people (id, ", "", List.of("\"Home\"", "at", "name")),
                 new Exactly("COPY people FROM ", "", List.of("'", "STDIN")),
+                new Exactly("ALTER TABLE t WITH cold_storage = ", "", List.of("{'after':")),
+                new Exactly(
+                        "ALTER TABLE t WITH tombstone_gc = {'mode': ",
+                        "",
+                        List.of("'repair'", "'timeout'")),
+                new Exactly(
+                        "ALTER TABLE t WITH per_partition_rate_limit = {'max_reads_per_second': 9, ",
+                        "",
+                        List.of("'max_writes_per_second'")),
                 new Exactly("COPY people FROM 'x' WITH HEADER=", "", List.of("true", "false")),
                 new Exactly("SOURCE 'scripts/", "", List.of("a.cql", "more/")));
     }
@@ -224,6 +233,22 @@ class CqlCompleterTest {
         Files.writeString(folder.resolve("scripts").resolve("a.cql"), "");
         assertThat(completer.offers(row.before, row.before + row.after))
                 .containsExactlyInAnyOrderElementsOf(row.all);
+    }
+
+    /// A test of the engine compares that page with the declared options.
+    @Test
+    void everyTableOptionOfTheManualIsOffered() throws InterruptedException, IOException {
+        Path page = Path.of(System.getProperty("helenus.root"), "engine", "TABLE_OPTIONS.md");
+        List<String> options =
+                Files.readAllLines(page).stream()
+                        .takeWhile(line -> !line.startsWith("## "))
+                        .filter(line -> line.startsWith("| `"))
+                        .map(line -> line.split("`", -1)[1])
+                        .filter(name -> !name.equals("extensions")) // it is not even stored
+                        .toList();
+
+        assertThat(completer.offers("ALTER TABLE t WITH ", ""))
+                .containsExactlyInAnyOrderElementsOf(options);
     }
 
     @Test

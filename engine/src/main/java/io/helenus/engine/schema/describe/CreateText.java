@@ -8,13 +8,7 @@ import io.helenus.engine.schema.DroppedColumn;
 import io.helenus.engine.schema.IndexSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
-import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.options.ColdStorageOption;
-import io.helenus.engine.schema.options.ConflictResolution;
-import io.helenus.engine.schema.options.PartitionRateLimit;
-import io.helenus.engine.schema.options.TombstoneGc;
-import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,20 +18,22 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/// CREATE statements as Cassandra 5.0 prints them, to the last space.
+/// Formats CREATE statements exactly as Cassandra 5.0 prints them.
 final class CreateText {
     private static final String INDENT = "    ";
 
     private CreateText() {}
 
-    private static String literal(String text) {
-        return "'" + text.replace("'", "''") + "'";
-    }
-
-    private static String literal(Map<String, String> map) {
-        return map.entrySet().stream()
-                .map(entry -> literal(entry.getKey()) + ": " + literal(entry.getValue()))
-                .collect(Collectors.joining(", ", "{", "}"));
+    private static String literal(Object value) {
+        return switch (value) {
+            case String text -> "'" + text.replace("'", "''") + "'";
+            case Map<?, ?> map ->
+                    map.entrySet().stream()
+                            .map(entry ->
+                                    literal(entry.getKey()) + ": " + literal(entry.getValue()))
+                            .collect(Collectors.joining(", ", "{", "}"));
+            default -> value.toString();
+        };
     }
 
     static String name(String keyspace, String name) {
@@ -206,56 +202,14 @@ final class CreateText {
                             .map(c -> maybeQuote(c.name()) + (c.descending() ? " DESC" : " ASC"))
                             .collect(Collectors.joining(", ", "CLUSTERING ORDER BY (", ")")));
         }
-        TableOptions options = table.options();
-        String comment = "comment = " + literal(options.comment());
         if (table.isVirtual()) {
-            all.add(comment);
-            return all;
+            all.add("comment = " + literal(table.options().comment()));
+        } else {
+            table.options()
+                    .described()
+                    .forEach((name, value) -> all.add(name + " = " + literal(value)));
         }
-        all.add("additional_write_policy = " + literal(options.additionalWritePolicy().toString()));
-        all.add("allow_auto_snapshot = " + options.allowAutoSnapshot());
-        all.add("bloom_filter_fp_chance = " + options.bloomFilterFpChance());
-        all.add("caching = " + literal(options.caching().asMap()));
-        boolean hasFeed = options.changeFeed().isEnabled();
-        all.add("cdc = " + (hasFeed ? literal(options.changeFeed().asMap()) : options.cdc()));
-        all.add(comment);
-        all.add("compaction = " + literal(options.compaction().asMap()));
-        all.add("compression = " + literal(options.compression().options()));
-        all.add("memtable = " + literal(TableOptions.MEMTABLE_DEFAULT));
-        all.add("crc_check_chance = " + options.crcCheckChance());
-        all.add("default_time_to_live = " + options.defaultTimeToLive());
-        all.add("extensions = {}");
-        all.add("gc_grace_seconds = " + options.gcGraceSeconds());
-        all.add("incremental_backups = " + options.incrementalBackups());
-        all.add("max_index_interval = " + options.maxIndexInterval());
-        all.add("memtable_flush_period_in_ms = " + options.memtableFlushPeriodMillis());
-        all.add("min_index_interval = " + options.minIndexInterval());
-        all.add("read_repair = " + literal(options.readRepair().name()));
-        all.add("speculative_retry = " + literal(options.speculativeRetry().toString()));
-        addOwnOptions(options, all);
         return all;
-    }
-
-    /// Cassandra 5.0 refuses these options, so they are left out if they have their defaults.
-    private static void addOwnOptions(TableOptions options, List<String> all) {
-        if (options.tombstoneGc() != TombstoneGc.REPAIR) {
-            all.add(TombstoneGc.OPTION + " = " + literal(options.tombstoneGc().asMap()));
-        }
-        if (options.rateLimit().isSet()) {
-            all.add(PartitionRateLimit.OPTION + " = " + literal(options.rateLimit().asMap()));
-        }
-        if (options.coldStorage().isSet()) {
-            all.add(ColdStorageOption.OPTION + " = " + literal(options.coldStorage().asMap()));
-        }
-        if (options.isTransactional()) {
-            all.add(TransactionalMode.OPTION + " = " + literal(options.transactionalMode().text()));
-        }
-        if (options.conflictResolution() != ConflictResolution.TIMESTAMP) {
-            all.add(
-                    ConflictResolution.OPTION
-                            + " = "
-                            + literal(options.conflictResolution().text()));
-        }
     }
 
     private static void appendDrop(StringBuilder text, TableSchema table, DroppedColumn dropped) {

@@ -1,0 +1,81 @@
+package io.helenus.engine.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.schema.options.Properties;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class TableOptionTest {
+    @Test
+    void theManualHasEveryOptionAsItIsDeclared() throws IOException {
+        Path page = Path.of(System.getProperty("helenus.root"), "engine", "TABLE_OPTIONS.md");
+        List<String> declared =
+                TableOption.ALL.stream()
+                        .filter(option -> !option.isInternal())
+                        .map(TableOptionTest::manualRow)
+                        .toList();
+
+        assertThat(
+                        Files.readAllLines(page).stream()
+                                .takeWhile(line -> !line.startsWith("## "))
+                                .filter(line -> line.startsWith("| `")))
+                .containsExactlyElementsOf(declared);
+    }
+
+    @Test
+    void theDefaultsNeedNoFeatureLevel() {
+        assertThat(TableOptions.DEFAULT.requiredFeatureLevel()).isEqualTo(1);
+    }
+
+    @Test
+    void theNewestOptionDecidesTheFeatureLevel() {
+        Map<String, String> timeout = Map.of("mode", "timeout");
+
+        assertThat(with(Map.of("tombstone_gc", timeout)).requiredFeatureLevel()).isEqualTo(3);
+        assertThat(
+                        with(Map.of("tombstone_gc", timeout, "transactional_mode", "full"))
+                                .requiredFeatureLevel())
+                .isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"change_feed", "compact_storage"})
+    void statementsCannotNameInternalOptions(String name) {
+        assertThatThrownBy(() -> with(Map.of(name, "dense")))
+                .hasMessageContaining("Unknown property '" + name + "'");
+    }
+
+    private static TableOptions with(Map<String, Object> properties) {
+        return TableOptions.DEFAULT.with(Properties.ofStored(properties), true, _ -> {});
+    }
+
+    private static String manualRow(TableOption<?> option) {
+        return "| `%s` | `%s` | %d | %s |"
+                .formatted(
+                        option.name(),
+                        literal(option.format(TableOptions.DEFAULT)),
+                        option.featureLevel(),
+                        option.summary());
+    }
+
+    private static String literal(Object value) {
+        return switch (value) {
+            case String text -> "'" + text + "'";
+            case Map<?, ?> map ->
+                    map.entrySet().stream()
+                            .map(entry ->
+                                    literal(entry.getKey()) + ": " + literal(entry.getValue()))
+                            .collect(Collectors.joining(", ", "{", "}"));
+            default -> value.toString();
+        };
+    }
+}
