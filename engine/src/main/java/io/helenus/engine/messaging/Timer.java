@@ -1,16 +1,14 @@
 package io.helenus.engine.messaging;
 
+import io.helenus.engine.background.Scheduler;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /// Runs things later: a scheduled executor in a real node, virtual time in a simulation.
 @FunctionalInterface
-public interface Timer {
-    /// @param delayNanos from now; 0 or less is as soon as possible, but never within this call
-    void after(long delayNanos, Runnable action);
-
-    /// The same on the calling thread itself, if that has timers of its own, as an event loop has: nobody is woken then
+public interface Timer extends Scheduler {
+    /// Like [#after], but on the calling thread itself, if that has timers of its own, as an event loop has: nobody is woken then
     /// for what is cancelled in time.
     ///
     /// @return cancels it, but does nothing on any other thread; null if nothing was planned

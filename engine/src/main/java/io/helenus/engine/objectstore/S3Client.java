@@ -3,6 +3,7 @@ package io.helenus.engine.objectstore;
 import com.github.davidmoten.aws.lw.client.Client;
 import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.ResponseInputStream;
+import io.helenus.engine.background.Backoff;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -61,15 +62,16 @@ final class S3Client implements AutoCloseable {
     /// @param verb and `key` name the operation in an error
     <T> T call(String verb, String key, S3Request request, Reader<T> reader)
             throws ObjectStoreException {
-        long delayNanos = retries.firstDelay().toNanos();
+        Backoff backoff = new Backoff(retries.firstDelay().toNanos(), Long.MAX_VALUE);
         try {
-            for (int attempt = 1; ; attempt++, delayNanos *= 2) {
+            for (int attempt = 1; ; attempt++) {
                 try {
                     return reader.read(send(request));
                 } catch (ObjectNotFoundException e) {
                     throw e;
                 } catch (IOException e) {
                     access = null;
+                    long delayNanos = backoff.nanos(attempt - 1);
                     // Nodes that were throttled together must not retry together.
                     long jittered =
                             delayNanos / 2 + Math.floorMod(random.getAsLong(), delayNanos + 1);

@@ -1,5 +1,6 @@
 package io.helenus.engine.paxos;
 
+import io.helenus.engine.background.Backoff;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.read.ReadCommand;
 import io.helenus.engine.coordinator.read.ReadRound;
@@ -39,7 +40,7 @@ public final class PaxosRequest {
     /// For the votes of those that are slower than a quorum.
     private static final long VOTES_NANOS = 50_000_000;
 
-    private static final int DOUBLINGS_MAX = 6;
+    private static final Backoff BACKOFF = new Backoff(BACK_OFF_NANOS_MIN, 64 * BACK_OFF_NANOS_MIN);
 
     /// What a conditional write has that a read has not.
     ///
@@ -314,8 +315,7 @@ public final class PaxosRequest {
     private void backOff() {
         parts.statistics().add(Event.CONTENTION);
         contentions++;
-        long most = BACK_OFF_NANOS_MIN << Math.min(contentions, DOUBLINGS_MAX);
-        long nanos = parts.random().nextLong(most);
+        long nanos = parts.random().nextLong(BACKOFF.nanos(contentions));
         if (nanos >= nanosLeft()) {
             throw failed(timeout());
         }

@@ -1,5 +1,6 @@
 package io.helenus.engine.topology;
 
+import io.helenus.engine.background.Backoff;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.RequestFailure;
 import io.helenus.engine.messaging.ResponseHandler;
@@ -17,13 +18,12 @@ abstract class StreamPoll implements ResponseHandler {
     static final long REQUEST_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamPoll.class);
-    private static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(20, 1_000);
 
     final CompletableFuture<Void> end = new CompletableFuture<>();
     final Member member;
     private final Timer timer;
-    private long pauseNanos = PAUSE_NANOS_MIN;
+    private int polls;
     private String obstacle = "";
 
     StreamPoll(Member member, Timer timer) {
@@ -62,8 +62,7 @@ abstract class StreamPoll implements ResponseHandler {
             obstacle = why;
             obstacleChanged(why);
         }
-        timer.after(pauseNanos, this::poll);
-        pauseNanos = Math.min(PAUSE_NANOS_MAX, 2 * pauseNanos);
+        timer.after(BACKOFF.nanos(polls++), this::poll);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.helenus.engine.transaction;
 
+import io.helenus.engine.background.Backoff;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.paxos.RegisterChange;
 import io.helenus.engine.paxos.RegisterRequest;
@@ -19,8 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// The steps that end an attempt. They are idempotent, so its coordinator and any number of other nodes may take them at
 /// the same time. Each method returns when its step is decided, or throws a [CqlException]. One thread.
 final class Completion {
-    private static final long BACK_OFF_NANOS_MIN = 2_000_000;
-    private static final int DOUBLINGS_MAX = 6;
+    private static final Backoff BACKOFF = Backoff.ofMillis(2, 128);
 
     private final TransactionServices services;
     private final RegisterSession session;
@@ -271,7 +271,7 @@ final class Completion {
         List<Step> left = steps;
         for (int tries = 0; !left.isEmpty(); tries++) {
             if (tries > 0) {
-                session.backOff(BACK_OFF_NANOS_MIN << Math.min(tries - 1, DOUBLINGS_MAX));
+                session.backOff(BACKOFF.nanos(tries - 1));
             }
             if (session.nanosLeft() <= 0) {
                 throw services.timeout(tries);

@@ -130,6 +130,7 @@ abstract class ModuleDirections {
     private static Stream<Layer> innerPackages() {
         return Stream.of(
                 Layer.of("engine.error"),
+                Layer.of("engine.background", "engine.error"),
                 Layer.of("engine.budget", "sstable", "engine.error"),
                 Layer.of("engine.json", "engine.error"),
                 Layer.of("engine.objectstore"),
@@ -737,6 +738,10 @@ abstract class ModuleDirections {
         // Whatever can fail a request can also charge it.
         if (layer.mayUse().contains("engine.error") && isIn(used, "engine.budget")) {
             return true;
+        }
+        // Every package of the engine may retry, or have a background task.
+        if (layer.name().startsWith("engine.") && isIn(used, "engine.background")) {
+            return !layer.name().equals("engine.error");
         }
         return !used.getPackageName().startsWith(OURS)
                 || isIn(used, layer.name())

@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Statement;
+import io.helenus.engine.background.Backoff;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 
@@ -12,8 +13,7 @@ import java.util.function.Consumer;
 /// @param limit the number of retries of one operation
 /// @param log receives a line before each retry
 public record Retries(int limit, Consumer<String> log) {
-    private static final long FIRST_BACKOFF_MILLIS = 500;
-    private static final long MAX_BACKOFF_MILLIS = 10_000;
+    private static final Backoff BACKOFF = Backoff.ofMillis(500, 10_000);
 
     /// One attempt at an operation.
     @FunctionalInterface
@@ -24,7 +24,6 @@ public record Retries(int limit, Consumer<String> log) {
 
     /// @throws DriverException if the failure is permanent or the retries are exhausted
     public <T> T run(Attempt<T> attempt) throws InterruptedException {
-        long backoff = FIRST_BACKOFF_MILLIS;
         for (int failures = 0; ; failures++) {
             try {
                 return attempt.run(failures);
@@ -33,8 +32,7 @@ public record Retries(int limit, Consumer<String> log) {
                     throw e;
                 }
                 log.accept(DriverFailures.describe(e) + "; trying again");
-                Thread.sleep(backoff);
-                backoff = Math.min(MAX_BACKOFF_MILLIS, 2 * backoff);
+                Thread.sleep(BACKOFF.millis(failures));
             }
         }
     }

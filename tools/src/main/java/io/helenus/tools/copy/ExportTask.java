@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.helenus.engine.background.Backoff;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.copy.CopyColumn.Kind;
@@ -27,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class ExportTask {
     private static final int PAGES_PER_RANGE = 4;
     private static final int RANGES_MAX = 1 << 16;
-    private static final long PAUSE_MILLIS = 1000;
-    private static final int PAUSE_DOUBLINGS_MAX = 5;
+    private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 32_000);
     private static final String SYSTEM = "system";
 
     private final CqlSession session;
@@ -199,7 +199,7 @@ final class ExportTask {
                 console.warn(
                         "%s (will try again later attempt %d of %d)"
                                 .formatted(problem, attempt, options.attemptsMax));
-                Thread.sleep(PAUSE_MILLIS << Math.min(attempt - 1, PAUSE_DOUBLINGS_MAX));
+                Thread.sleep(BACKOFF.millis(attempt - 1));
             }
         }
     }

@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatement;
 import com.datastax.oss.driver.api.core.cql.DefaultBatchType;
 import com.datastax.oss.driver.api.core.cql.Statement;
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.helenus.engine.background.Backoff;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.tools.client.DriverFailures;
@@ -33,8 +34,7 @@ final class ImportTask {
     /// Servers refuse batches of more than 50 KiB.
     private static final int BATCH_BYTES_MAX = 24 << 10;
 
-    private static final long PAUSE_MILLIS = 1000;
-    private static final int PAUSE_DOUBLINGS_MAX = 5;
+    private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 32_000);
     private static final double NANOS_PER_SECOND = 1e9;
 
     /// What is sent at once.
@@ -316,7 +316,7 @@ final class ImportTask {
             }
             return List.of();
         }
-        if (inFlight.pause(PAUSE_MILLIS << Math.min(batch.attempt - 1, PAUSE_DOUBLINGS_MAX))) {
+        if (inFlight.pause(BACKOFF.millis(batch.attempt - 1))) {
             console.warn(
                     "Failed to import %d rows: %s,  will retry later, attempt %d of %d"
                             .formatted(

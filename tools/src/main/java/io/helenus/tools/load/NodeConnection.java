@@ -1,5 +1,6 @@
 package io.helenus.tools.load;
 
+import io.helenus.engine.background.Backoff;
 import io.helenus.engine.streaming.ReplicaMap;
 import io.helenus.engine.streaming.StreamException;
 import io.helenus.engine.streaming.StreamSender;
@@ -21,8 +22,7 @@ final class NodeConnection implements AutoCloseable {
     /// A node that has never responded is down rather than restarting, and is not worth the full wait.
     private static final int RETRIES_IF_NEVER_REACHED = 2;
 
-    private static final long PAUSE_FIRST_MILLIS = 500;
-    private static final long PAUSE_MAX_MILLIS = 10_000;
+    private static final Backoff BACKOFF = Backoff.ofMillis(500, 10_000);
 
     private final LoadSettings settings;
     private final InetSocketAddress address;
@@ -98,8 +98,7 @@ final class NodeConnection implements AutoCloseable {
             throws IOException, InterruptedException {
         long furthest = 0;
         int failures = 0;
-        long pause = PAUSE_FIRST_MILLIS;
-        while (true) {
+        for (int pauses = 0; ; pauses++) {
             try {
                 return open().send(source, progress);
             } catch (IOException e) {
@@ -114,8 +113,7 @@ final class NodeConnection implements AutoCloseable {
                     throw e;
                 }
                 settings.report(describe(address, e) + "; trying again");
-                Thread.sleep(pause);
-                pause = Math.min(PAUSE_MAX_MILLIS, 2 * pause);
+                Thread.sleep(BACKOFF.millis(pauses));
             }
         }
     }

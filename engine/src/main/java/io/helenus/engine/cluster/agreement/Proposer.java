@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.agreement;
 
+import io.helenus.engine.background.Backoff;
 import io.helenus.engine.cluster.ClusterCodec;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /// under way for the first of them. Part of [Agreement], which calls it and performs what it wants.
 final class Proposer {
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final int BACKOFF_DOUBLINGS_MAX = 16;
 
     /// What somebody waits for.
     private static final class Proposal {
@@ -353,8 +353,9 @@ final class Proposer {
     }
 
     private void backOff() {
-        int doublings = Math.min(rejections++, BACKOFF_DOUBLINGS_MAX);
-        long bound = Math.min(settings.backoffNanosMax(), settings.backoffNanosMin() << doublings);
+        long bound =
+                new Backoff(settings.backoffNanosMin(), settings.backoffNanosMax())
+                        .nanos(rejections++);
         backingOff = true;
         backoffUntilNanos = node.now() + random.nextLong(bound) + 1;
     }

@@ -1,5 +1,6 @@
 package io.helenus.engine.messaging.connection;
 
+import io.helenus.engine.background.Backoff;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.MessageTransport;
 import io.helenus.engine.messaging.MessageTransport.DropReason;
@@ -52,6 +53,7 @@ final class OutboundLane {
 
     // Of the event loop.
     private final Backoff backoff;
+    private int retries; // since the backoff was reset
     private volatile State state = State.IDLE; // others may look
     private @Nullable Channel channel;
     private volatile @Nullable String lastFailure; // others may look
@@ -89,7 +91,7 @@ final class OutboundLane {
         if (lane == Lane.URGENT) {
             maxNanos = Math.max(minNanos, Math.min(maxNanos, URGENT_BACKOFF_NANOS_MAX));
         }
-        backoff = new Backoff(minNanos, maxNanos, shared.random());
+        backoff = new Backoff(minNanos, maxNanos);
     }
 
     boolean isConnected() {
@@ -231,7 +233,7 @@ final class OutboundLane {
         }
         if (wasConnected) {
             if (lived() > shared.options().backoffMax().toNanos()) {
-                backoff.reset();
+                retries = 0;
             }
             LOG.debug("The connection to {} ({}) has ended: {}", to, lane, text);
         } else {
@@ -243,9 +245,11 @@ final class OutboundLane {
                 LOG.debug("No connection to {} ({}): {}", to, lane, text);
             }
         }
+        // A node that has refused the connection will hardly accept the next one.
+        retries = reason == DropReason.REFUSED ? Long.SIZE : retries + 1;
         long wait;
         synchronized (shared.random()) {
-            wait = reason == DropReason.REFUSED ? backoff.longest() : backoff.next();
+            wait = backoff.jitteredNanos(retries - 1, shared.random());
         }
         // A process that has died is known by its port: who talked with it last looks at once.
         boolean looks = wasConnected && lane == Lane.URGENT;
@@ -274,7 +278,7 @@ final class OutboundLane {
             return;
         }
         queue.execute(() -> {
-            backoff.reset();
+            retries = 0;
             if (state == State.WAITING) {
                 state = State.IDLE;
                 drain();

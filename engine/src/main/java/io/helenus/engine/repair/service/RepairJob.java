@@ -1,5 +1,6 @@
 package io.helenus.engine.repair.service;
 
+import io.helenus.engine.background.Backoff;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.coordinator.request.BlockingWaiter;
 import io.helenus.engine.placement.ReplicaNode;
@@ -35,8 +36,7 @@ final class RepairJob {
 
     private static final int ATTEMPTS = 3;
     private static final int ATTEMPTS_AFTER_MISSED_WRITES = 12;
-    private static final long BACKOFF_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final long BACKOFF_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
+    private static final Backoff BACKOFF = Backoff.ofMillis(100, 1_000);
 
     /// What a job repairs, and how gently.
     ///
@@ -194,7 +194,6 @@ final class RepairJob {
     /// @return false if nothing had changed in the segment
     private boolean repair(Segment segment, boolean isFull, long flushBeforeNanos) {
         long failingSinceNanos = 0;
-        long backoffNanos = BACKOFF_NANOS_MIN;
         for (int attempt = 1; !isCancelled; attempt++) {
             try {
                 boolean wasCompared = attempt(segment, isFull, flushBeforeNanos);
@@ -212,8 +211,7 @@ final class RepairJob {
                     break;
                 }
                 obstacle = message;
-                environment.timer().sleep(backoffNanos);
-                backoffNanos = Math.min(BACKOFF_NANOS_MAX, 2 * backoffNanos);
+                environment.timer().sleep(BACKOFF.nanos(attempt - 1));
             }
         }
         return true;
