@@ -44,11 +44,6 @@ public final class CqlFormatter {
         return new TermFormatter().type(type).text();
     }
 
-    /// The name with its quotes, as far as it needs them.
-    public static String format(QualifiedName name) {
-        return new TermFormatter().name(name).text();
-    }
-
     private void statement(CqlStatement statement) {
         switch (statement) {
             case Select select -> select(select);

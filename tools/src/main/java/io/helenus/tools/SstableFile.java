@@ -56,10 +56,6 @@ final class SstableFile implements AutoCloseable {
         reader = opened;
     }
 
-    Path path() {
-        return path;
-    }
-
     /// The file system from which it is read.
     SSTableFiles files() {
         return files;

@@ -16,10 +16,6 @@ public record Credentials(
         chain = List.copyOf(chain);
     }
 
-    public static Credentials password(String user, String password) {
-        return new Credentials(user, password, List.of());
-    }
-
     public static Credentials certificate(List<X509Certificate> chain) {
         return new Credentials(null, null, chain);
     }

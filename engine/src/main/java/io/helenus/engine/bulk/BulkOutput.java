@@ -46,12 +46,6 @@ final class BulkOutput implements AutoCloseable {
         this.number = number;
     }
 
-    void appendAll(RowCursor cursor) throws IOException {
-        for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
-            append(kind, cursor);
-        }
-    }
-
     /// Appends the entry or range deletion boundary that a cursor is at.
     void append(Kind kind, RowCursor cursor) throws IOException {
         if (kind == Kind.BOUNDARY) {

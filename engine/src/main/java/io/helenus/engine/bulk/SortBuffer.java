@@ -271,11 +271,6 @@ final class SortBuffer implements EntryTarget {
         return new Cursor(firstAtOrAfter(span.from()), span.isToEnd() ? count : end(span));
     }
 
-    /// All entries in the order of arrival.
-    EntryCursor unsorted() {
-        return new Cursor(0, count);
-    }
-
     private int end(TokenSpan span) {
         return firstAtOrAfter(span.to());
     }

@@ -11,11 +11,6 @@ public record ChangeId(long time, long origin, int index) implements Comparable<
         return new ChangeId(time, Long.MIN_VALUE, Integer.MIN_VALUE);
     }
 
-    /// No change with this time or an earlier one is after the result.
-    public static ChangeId last(long time) {
-        return new ChangeId(time, Long.MAX_VALUE, Integer.MAX_VALUE);
-    }
-
     @Override
     public int compareTo(ChangeId other) {
         if (time != other.time) {

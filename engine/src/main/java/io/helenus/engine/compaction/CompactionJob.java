@@ -182,10 +182,6 @@ final class CompactionJob {
         return outputs.stream().mapToLong(file -> file.file().bytes()).sum();
     }
 
-    List<SSTable> outputs() {
-        return outputs;
-    }
-
     @Nullable Exception failure() {
         return failure;
     }

@@ -154,11 +154,6 @@ public final class Hints {
         lossListener = listener;
     }
 
-    /// Whether a write that this host does not take would be kept for it now.
-    public boolean accepts(UUID host) {
-        return refusal(host, hosts.get(host), environment.wallMillis()) == null;
-    }
-
     private @Nullable HintLoss refusal(UUID host, @Nullable HostHints known, long nowMillis) {
         return isClosed
                 ? HintLoss.CLOSED

@@ -135,15 +135,6 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         transport.requireVersion(oldest);
     }
 
-    /// The newest [MessagingVersion] that all of these peers support.
-    public int versionOf(List<Endpoint> peers) {
-        int version = MessagingVersion.CURRENT;
-        for (int i = 0; i < peers.size(); i++) {
-            version = Math.min(version, transport.versionOf(peers.get(i)));
-        }
-        return version;
-    }
-
     /// Sends a message that expects no answer; it may be lost.
     public void send(Endpoint to, Verb verb, ByteBuffer payload) {
         send(to, verb, MessagingVersion.OLDEST, payload);
@@ -170,18 +161,6 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             Executor executor,
             ResponseHandler handler) {
         requestOne(to, verb, MessagingVersion.OLDEST, payload, timeoutNanos, executor, handler);
-    }
-
-    /// Sends a request whose payload is encoded for `version`, as its response will be.
-    public void request(
-            Endpoint to,
-            Verb verb,
-            int version,
-            ByteBuffer payload,
-            long timeoutNanos,
-            Executor executor,
-            ResponseHandler handler) {
-        requestOne(to, verb, version, payload, timeoutNanos, executor, handler);
     }
 
     /// Sends a request whose handler runs where its answer arrives, on an event loop, or where its

@@ -187,9 +187,4 @@ public final class ReplicaBudget {
         }
         return expired;
     }
-
-    /// The bytes of the tasks that wait.
-    long usedBytes() {
-        return usedBytes;
-    }
 }

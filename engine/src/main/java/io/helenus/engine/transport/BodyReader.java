@@ -100,10 +100,6 @@ final class BodyReader {
         return copy(length);
     }
 
-    byte[] readShortBytes() {
-        return copy(readShort());
-    }
-
     Map<String, String> readStringMap() {
         int count = readShort();
         Map<String, String> map = new HashMap<>();

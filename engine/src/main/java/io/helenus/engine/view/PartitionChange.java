@@ -111,10 +111,6 @@ public final class PartitionChange {
         return rows.computeIfAbsent(position, BaseRow::new);
     }
 
-    boolean has(byte[] position) {
-        return rows.containsKey(position);
-    }
-
     public Collection<BaseRow> rows() {
         return rows.values();
     }

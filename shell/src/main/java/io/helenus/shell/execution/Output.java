@@ -250,8 +250,4 @@ public final class Output {
             current.writer.flush();
         }
     }
-
-    public PrintWriter console() {
-        return console;
-    }
 }

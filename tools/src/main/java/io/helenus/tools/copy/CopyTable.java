@@ -4,7 +4,6 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.cql.Row;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
-import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.TypeParser;
 import io.helenus.engine.types.UserType;
 import io.helenus.tools.copy.CopyColumn.Kind;
@@ -113,10 +112,6 @@ record CopyTable(String keyspace, String name, List<CopyColumn> columns) {
                             .orElseThrow(() -> new CopyFailure("Invalid column name " + column)));
         }
         return chosen;
-    }
-
-    boolean hasCounters() {
-        return columns.stream().anyMatch(column -> column.type() == NativeType.COUNTER);
     }
 
     /// Whether it is a Helenus table with `conflict_resolution = 'siblings'`.

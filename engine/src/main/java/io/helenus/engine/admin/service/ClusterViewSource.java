@@ -62,10 +62,6 @@ public final class ClusterViewSource {
         this.partitioner = partitioner;
     }
 
-    String snitch() {
-        return snitch;
-    }
-
     /// Rows of `system.peers`: all other nodes that own something and have an address.
     public List<NodeInfo> peers() {
         NodeInfo self = local.get();

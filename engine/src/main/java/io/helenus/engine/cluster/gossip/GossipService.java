@@ -68,10 +68,6 @@ public final class GossipService {
         listeners.add(listener);
     }
 
-    public void removeListener(GossipListener listener) {
-        listeners.remove(listener);
-    }
-
     /// Asks the seeds whether there is a cluster. Complete when that is known, on the owner.
     public CompletionStage<DiscoveryOutcome> discover() {
         CompletableFuture<DiscoveryOutcome> outcome = new CompletableFuture<>();

@@ -35,10 +35,6 @@ public final class Candidates {
         return isFull() ? near[0] : Float.NEGATIVE_INFINITY;
     }
 
-    public float near(int index) {
-        return near[index];
-    }
-
     /// Not to be changed.
     public byte[] place(int index) {
         return places[index];

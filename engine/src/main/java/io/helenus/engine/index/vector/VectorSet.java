@@ -57,11 +57,6 @@ public final class VectorSet {
         return count;
     }
 
-    public long bytes() {
-        VectorGraph its = graph;
-        return codes.length + 4L * ends.length + places.length + (its == null ? 0 : its.bytes());
-    }
-
     VectorCode kind() {
         return kind;
     }

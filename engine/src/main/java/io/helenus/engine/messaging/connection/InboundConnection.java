@@ -118,10 +118,6 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
         return from;
     }
 
-    Lane lane() {
-        return lane;
-    }
-
     int version() {
         return version;
     }

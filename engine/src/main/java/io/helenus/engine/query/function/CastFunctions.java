@@ -81,11 +81,6 @@ final class CastFunctions {
         }
 
         @Override
-        public String columnName(List<String> arguments) {
-            return "cast(%s as %s)".formatted(arguments.getFirst(), to.cqlName());
-        }
-
-        @Override
         public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
             if (SimpleFunction.isNull(arguments[0], from)) {
                 out.setNull();

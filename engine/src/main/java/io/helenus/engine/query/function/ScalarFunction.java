@@ -36,13 +36,6 @@ public interface ScalarFunction {
     /// Computes the result into `out`, which may be one of the arguments.
     void execute(Evaluation evaluation, Slice[] arguments, Slice out);
 
-    /// What a column of results is called without an alias.
-    ///
-    /// @param arguments what columns of the arguments would be called
-    default String columnName(List<String> arguments) {
-        return "%s(%s)".formatted(qualifiedName(), String.join(", ", arguments));
-    }
-
     /// `name(type, type)`: how error messages list it.
     default String signature() {
         StringBuilder text = new StringBuilder(qualifiedName()).append(" : (");

@@ -50,10 +50,6 @@ public class TermTypes implements ArgumentTypes {
         this.functions = functions;
     }
 
-    protected final Functions functions() {
-        return functions;
-    }
-
     protected CqlType hinted(Term.TypeHint hint) {
         return resolver.resolve(hint.type());
     }
