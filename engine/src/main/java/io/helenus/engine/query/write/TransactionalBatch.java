@@ -1,5 +1,6 @@
 package io.helenus.engine.query.write;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.coordinator.request.RequestDeadline;
@@ -25,6 +26,9 @@ import java.util.function.Supplier;
 
 /// Executes an ordinary write, an LWT or a batch on transactional tables as one transaction. One thread, which blocks.
 final class TransactionalBatch implements Transaction {
+    /// What a written row takes as a range in the read of its partition.
+    private static final long ROW_BYTES = 64;
+
     /// The rows that the statements write in one partition.
     private record Written(ReplicatedTable table, List<PositionRange> rows) {}
 
@@ -57,6 +61,7 @@ final class TransactionalBatch implements Transaction {
                             ? List.of(ofConditions)
                             : plan.partitionPrefixes(worker.workspace);
             List<PositionRange> rows = plan.writtenRanges(worker.workspace);
+            Charge.memory(ROW_BYTES * prefixes.size() * rows.size(), "the rows of a transaction");
             partitions.add(prefixes);
             for (byte[] prefix : prefixes) {
                 written.computeIfAbsent(
