@@ -2,7 +2,8 @@ package io.helenus.engine;
 
 import io.netty.util.Version;
 
-/// Says so where a program brings an older Netty, as Cassandra's Java driver does by itself.
+/// Fails with a clear message if the application's class path has too old a Netty, such as the version that Cassandra's
+/// Java driver depends on.
 final class RequiredNetty {
     /// New in Netty 4.2.
     private static final String WITNESS = "io.netty.channel.IoHandlerFactory";

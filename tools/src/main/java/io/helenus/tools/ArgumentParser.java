@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// Reads the options of one command: `--name VALUE` or `--name=VALUE`, in any order, and between them
-/// what it is about.
+/// Parses the arguments of one command: options as `--name VALUE` or `--name=VALUE`, in any order, and the positional
+/// arguments between them.
 final class ArgumentParser {
 
     /// An option with a value.

@@ -2,7 +2,7 @@ package io.helenus.tools;
 
 import java.util.List;
 
-/// What `helenus NAME …` does.
+/// One subcommand, `helenus NAME …`.
 interface Command {
     int DONE = 0;
     int FAILED = 1;

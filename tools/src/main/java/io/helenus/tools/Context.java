@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/// The world around a command.
+/// The process environment of a command.
 ///
-/// @param variables of the environment
-/// @param home the folder that holds `conf`; the launcher names it, without a launcher there is none
+/// @param variables the environment variables
+/// @param home the directory that contains `conf`, as set by the launcher; empty without a launcher
 record Context(
         PrintStream out, PrintStream err, Map<String, String> variables, Optional<Path> home) {
     private static final String HOME_PROPERTY = "helenus.home";

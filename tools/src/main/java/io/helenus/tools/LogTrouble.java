@@ -4,8 +4,7 @@ import ch.qos.logback.core.status.Status;
 import ch.qos.logback.core.status.StatusListener;
 import java.util.concurrent.TimeUnit;
 
-/// Says on standard error that the log cannot be written, as it cannot say so itself; at most once a minute.
-/// Named in `conf/logback.xml`.
+/// Reports on standard error that the log cannot be written, at most once a minute. Registered in `conf/logback.xml`.
 public final class LogTrouble implements StatusListener {
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
 

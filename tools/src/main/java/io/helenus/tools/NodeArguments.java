@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/// The options of commands that start a node, and the settings that they amount to: the settings file,
-/// then the container's variables, then `--set`, then the options that have a name of their own.
+/// The options of the commands that start a node, and the resulting settings. They are applied in this order: the
+/// settings file, the container's variables, `--set`, and the dedicated options.
 final class NodeArguments {
     private static final String DATA_VARIABLE = "HELENUS_DATA";
     private static final String DATA_SETTING = "data_file_directories";

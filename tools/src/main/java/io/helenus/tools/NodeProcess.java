@@ -21,9 +21,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.LoggerFactory;
 
-/// A node that is this process's purpose. While it runs, a file in its directory says where it listens,
-/// so that a second `quickstart` finds the first. Started by the main thread; closed by it or by the
-/// shutdown hook, whoever is first.
+/// Runs a node as the main job of this process. While it runs, a file in its directory holds its address, so that a
+/// second `quickstart` finds the first. Started by the main thread; closed by that thread or by the shutdown hook,
+/// whichever comes first.
 final class NodeProcess implements AutoCloseable {
     private static final String LOG_DIRECTORY_VARIABLE = "HELENUS_LOGS";
     private static final String LOG_DIRECTORY_PROPERTY = "helenus.logs";

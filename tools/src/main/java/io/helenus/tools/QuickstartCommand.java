@@ -65,7 +65,7 @@ final class QuickstartCommand implements Command {
         }
         context.err()
                 .println(
-                        "A node with the data in %s runs already: opening a shell on it at %s:%d."
+                        "A node is already running on the data in %s: opening a shell on it at %s:%d."
                                 .formatted(
                                         directory,
                                         address.get().getAddress().getHostAddress(),

@@ -16,10 +16,10 @@ import java.lang.invoke.MethodHandle;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-/// Tells systemd that the node answers, so that `systemctl start` returns then and not before. systemd names the
-/// socket in a variable of the environment; without one nobody asks.
+/// Notifies systemd that the node is ready, so that `systemctl start` returns only then. systemd passes the socket's
+/// name in an environment variable; without it, nothing is sent.
 ///
-/// It is a datagram socket of the file system, which the JDK has no channel for; hence the calls of libc.
+/// It calls libc because the JDK has no channel for Unix domain datagram sockets.
 final class ServiceManager {
     private static final String SOCKET_VARIABLE = "NOTIFY_SOCKET";
     private static final byte[] READY = "READY=1".getBytes(StandardCharsets.UTF_8);
@@ -71,7 +71,8 @@ final class ServiceManager {
                                             PATH_OFFSET + path.length);
             int _ = (int) function("close", JAVA_INT, JAVA_INT).invokeExact(descriptor);
             if (sent != message.length) {
-                throw new IOException("%s=%s takes nothing".formatted(SOCKET_VARIABLE, socket));
+                throw new IOException(
+                        "%s=%s did not accept the notification".formatted(SOCKET_VARIABLE, socket));
             }
         } catch (IOException | RuntimeException | Error e) {
             throw e;

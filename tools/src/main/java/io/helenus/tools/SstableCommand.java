@@ -25,7 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// `helenus sstable`: looks into files without a node. Changes none of them.
+/// `helenus sstable`: inspects SSTables without a node. Never modifies them.
 final class SstableCommand implements Command {
     private static final long CACHE_BYTES = 8L << 20;
     private static final String HELP =

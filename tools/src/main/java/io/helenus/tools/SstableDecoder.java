@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Turns what a file stores into CQL values, by the types that the file itself names. Where a type is
-/// not known from the file alone (a user-defined one), values are their bytes, as a blob. One thread.
+/// Decodes an SSTable's entries into CQL values, using the types in the file's own schema. Values whose type the file
+/// does not fully describe (user-defined types) are shown as blobs. One thread.
 final class SstableDecoder {
     private final RowView row = new RowView();
     private final ElementView element = new ElementView();

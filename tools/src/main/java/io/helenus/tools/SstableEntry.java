@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One entry of an SSTable in people's terms: values are CQL literals. Timestamps are microseconds,
-/// times are seconds since 1970.
+/// One entry of an SSTable in readable form: values are CQL literals. Timestamps are microseconds, and times are
+/// seconds since 1970.
 sealed interface SstableEntry {
     Where where();
 

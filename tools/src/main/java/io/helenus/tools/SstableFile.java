@@ -19,8 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An SSTable whose entries are wanted, however damaged it is: if need be its blocks are found without its
-/// index. One thread.
+/// Opens a possibly damaged SSTable for reading; if necessary, it locates the blocks without the index. One thread.
 final class SstableFile implements AutoCloseable {
     static final String SUFFIX = ".sst";
     private static final long CACHE_BYTES = 8L << 20;
@@ -98,7 +97,7 @@ final class SstableFile implements AutoCloseable {
         }
         lost = recovery.damage();
         if (recovery.damage().isEmpty()) { // else it is said where it is missed
-            notes.accept("%s; all of its data are there".formatted(StartFailure.text(met)));
+            notes.accept("%s; all of its data is intact".formatted(StartFailure.text(met)));
         }
         return found;
     }

@@ -4,7 +4,7 @@ import io.helenus.tools.output.JsonLine;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 
-/// Prints the entries of a file for programs, in their order: each a JSON object on a line of its own.
+/// Prints the entries of an SSTable in order, as one JSON object per line.
 ///
 /// | member      | in                | meaning                                                      |
 /// |-------------|-------------------|--------------------------------------------------------------|

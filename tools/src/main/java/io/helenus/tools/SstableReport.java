@@ -13,8 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Prints what is to be said of a whole file: as text, or as one JSON object a line, whose members
-/// have the names of the text with `_` for blanks.
+/// Prints the summary of an SSTable, as text or as one JSON object per line. The JSON members are named like the text's
+/// labels, with `_` for spaces.
 final class SstableReport {
     private static final String NONE = "none";
 

@@ -16,12 +16,12 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 
-/// Writes what can be read of a file to a new one. One use, one thread.
+/// Copies the readable entries of an SSTable to a new one. One use, one thread.
 ///
-/// A range deletion is continued over a damaged part if the same one is in force at both of its ends
-/// within one partition. Otherwise it ends with the last row before the part, or begins with the first
-/// row after it: what lay between is lost, deletions included. As that may be what kept older data in
-/// other files away, it is for people to decide that the new file takes the place of the old one.
+/// A range tombstone continues across a damaged part if the same one is open at both ends of that part, within one
+/// partition. Otherwise it ends at the last row before the part, or begins at the first row after it, and everything in
+/// between is lost, including tombstones. Those may have shadowed older data in other SSTables, so the operator must
+/// decide whether the new file replaces the old one.
 final class SstableScrub implements SstableWalk.Visitor {
     private static final String TEMPORARY_ENDING = ".tmp";
 

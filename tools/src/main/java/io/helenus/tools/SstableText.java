@@ -5,8 +5,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.StringJoiner;
 
-/// Prints the entries of a file for people: a line for each partition, and below it one for each
-/// entry.
+/// Prints the entries of an SSTable as text: a line for each partition, followed by one for each of its entries.
 final class SstableText {
     private static final long MICROS = 1_000_000;
 

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Walks over all entries of a file that can be read, and around damaged blocks. One use, one thread.
+/// Iterates over the readable entries of an SSTable, skipping damaged blocks. One use, one thread.
 final class SstableWalk {
     /// Told of what is met, in key order.
     interface Visitor {

@@ -9,7 +9,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Why a node did not start, or a file could not be read or written, for people.
+/// Explains to the user why a node did not start, or why a file could not be read or written.
 final class StartFailure {
     private static final String NO_ROOM = "No space left on device";
 

@@ -10,8 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Arguments as UTF-8. The JVM decodes them as the locale says, and makes U+FFFD of what it does not
-/// know: stored, that would be a silent loss. Linux keeps them as they were given.
+/// Decodes the command-line arguments as UTF-8. The JVM decodes them by the locale and substitutes U+FFFD for unknown
+/// bytes, which would silently corrupt stored data. On Linux the original bytes are available in `/proc`.
 final class TextArguments {
     private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
     private static final char REPLACEMENT = '\uFFFD';

@@ -1,6 +1,6 @@
 package io.helenus.tools;
 
-/// The command line or a setting is wrong. The message says what, and what would be right.
+/// The command line or a setting is invalid. The message names the problem and what is expected.
 final class UsageException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -61,7 +61,7 @@ class ClusterCommandTest {
                 "start --nodes a:3 --port 1 | unknown option '--port'",
                 "start a:3 | unexpected argument 'a:3'",
                 "start --nodes a:0 | 'a:0' is not DC:COUNT, such as dc1:3",
-                "start --nodes a:1 --first-address 10.0.0.1 | must be an address of this machine",
+                "start --nodes a:1 --first-address 10.0.0.1 | must be a loopback address",
                 "start --first-address 127.0.0.5 | --first-address needs --nodes",
                 "start --nodes a:1 --set rack=x | --set rack: each node of the cluster has its own",
                 "start --nodes a:1 --set nix=x | --set: unknown setting 'nix'",

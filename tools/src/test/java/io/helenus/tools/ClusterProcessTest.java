@@ -141,7 +141,7 @@ class ClusterProcessTest {
         start("a:2,b:1");
         assertThat(fail("start", "--nodes", "a:2,b:1"))
                 .contains(
-                        "A cluster runs in %s already: %s1, %s2"
+                        "A cluster is already running in %s: %s1, %s2"
                                 .formatted(data(), network, network));
         assertThat(succeed("status"))
                 .contains("Cluster of a:2,b:1 in " + data())

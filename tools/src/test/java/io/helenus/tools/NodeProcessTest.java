@@ -157,7 +157,7 @@ class NodeProcessTest {
                 assertThat(ended.exitCode()).as(ended.err()).isZero();
                 assertThat(ended.err())
                         .isEqualTo(
-                                ("A node with the data in %s runs already: opening a shell on it at"
+                                ("A node is already running on the data in %s: opening a shell on it at"
                                                 + " 127.0.0.1:%s.\n")
                                         .formatted(data, port));
                 assertThat(ended.out()).contains("Helenus");

@@ -216,7 +216,7 @@ class SstableCommandTest {
             assertThat(console.out()).as("damaged at %d", at).isEqualTo(all);
             assertThat(console.err())
                     .startsWith(broken + ": corrupt at offset")
-                    .endsWith("; all of its data are there\n");
+                    .endsWith("; all of its data is intact\n");
             String to = saved.resolve("saved").toString();
             assertThat(console.run("sstable", "scrub", "--to", to, broken.toString())).isZero();
             assertThat(console.out()).contains(": %d entries saved in ".formatted(ROWS));

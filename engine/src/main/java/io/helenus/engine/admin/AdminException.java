@@ -4,8 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.agreement.Outcome;
 import java.util.List;
 
-/// A request that is refused or failed in a way that its sender should hear of. The message is for
-/// an operator.
+/// An admin request was refused, or failed in a way that the client should see. The message is for an operator.
 public final class AdminException extends RuntimeException {
     private static final long serialVersionUID = 1;
     private static final String NO_MAJORITY =

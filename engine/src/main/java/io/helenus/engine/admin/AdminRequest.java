@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// What a request wants: the members of its JSON body and the parameters of its query, together.
-/// Immutable; read by the admin threads.
+/// The parameters of an admin request: the members of its JSON body together with those of its query string. Immutable;
+/// read by the admin threads.
 public final class AdminRequest {
     /// The parameter for encryption keys. Its value is never logged or audited.
     public static final String KEYS = "master_keys";

@@ -6,10 +6,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// One thing that can be asked for.
+/// One endpoint of the admin API.
 ///
-/// @param method of HTTP: GET looks, POST does, DELETE removes
-/// @param parameters that it takes; others are refused
+/// @param method the HTTP method: GET reads, POST acts, DELETE removes
+/// @param parameters the accepted parameter names; others are refused
 /// @param isRestricted whether only a superuser may use it; its response is then not logged
 public record AdminRoute(
         String method, String path, Set<String> parameters, Action action, boolean isRestricted) {

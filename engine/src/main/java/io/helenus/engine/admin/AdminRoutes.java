@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// All that can be asked for, put together. Stateless.
+/// Assembles all routes of the admin API. Stateless.
 public final class AdminRoutes {
     private AdminRoutes() {}
 

@@ -9,12 +9,12 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster as one node knows it at some moment: what all have agreed on, and what this node thinks of
-/// the others. Immutable.
+/// A snapshot of the cluster as one node sees it: the committed cluster metadata, and this node's view of its peers.
+/// Immutable.
 ///
-/// @param nodes by address
-/// @param snitch full name of its class in Cassandra
-/// @param partitioner likewise
+/// @param nodes ordered by address
+/// @param snitch the fully qualified name of Cassandra's class
+/// @param partitioner the fully qualified name of Cassandra's class
 public record ClusterView(ClusterState state, List<Seen> nodes, String snitch, String partitioner) {
     public ClusterView {
         nodes = List.copyOf(nodes);

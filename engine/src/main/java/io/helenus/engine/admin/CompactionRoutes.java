@@ -18,7 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Compactions: asked for, looked at, stopped, and how fast they may be.
+/// The routes that start, list, stop and throttle compactions.
 public final class CompactionRoutes {
     private static final int THROUGHPUT_MAX = 1 << 20;
     private static final int CONCURRENCY_MAX = 1024;
@@ -177,7 +177,7 @@ public final class CompactionRoutes {
             try {
                 uuid = UUID.fromString(id.get());
             } catch (IllegalArgumentException e) {
-                throw AdminException.invalid("'%s' is no id".formatted(id.get()));
+                throw AdminException.invalid("'%s' is not a compaction id".formatted(id.get()));
             }
             return Json.object().put("stopped", compactions.stop(uuid) ? 1 : 0);
         }

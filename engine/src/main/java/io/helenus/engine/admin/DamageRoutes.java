@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Damaged files: which there are, and whether they still are.
+/// The routes that list damaged SSTables and check them again.
 final class DamageRoutes {
     private final StorageEngine storage;
     private final TableSelection tables;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
-/// What gossip knows of the nodes of the cluster, and what went between them and this one.
+/// The routes that show each node's gossip state and internode message statistics, and enable or disable gossip.
 final class GossipRoutes {
     private final NodeControl node;
 

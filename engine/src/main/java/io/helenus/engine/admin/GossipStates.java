@@ -9,8 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of itself, under the names that it has in Cassandra's gossip, as `nodetool gossipinfo` and
-/// `system_views.gossip_info` show it.
+/// A node's gossip state under Cassandra's names, as `nodetool gossipinfo` and `system_views.gossip_info` show it.
 public final class GossipStates {
     /// @param version by which others know what is newer
     public record State(String name, long version, String value) {}

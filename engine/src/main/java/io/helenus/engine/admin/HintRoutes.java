@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Hinted handoff: what is kept for whom, whether and how fast it is delivered.
+/// The routes of hinted handoff: list and delete pending hints, and enable, pause or throttle the handoff.
 final class HintRoutes {
     private static final long KIB = 1 << 10;
     private static final long THROTTLE_KIB_MAX = Integer.MAX_VALUE;

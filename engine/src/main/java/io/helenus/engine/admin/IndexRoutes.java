@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
-/// Indexes of tables.
+/// The route that rebuilds a table's secondary indexes.
 final class IndexRoutes {
     private final TableSelection tables;
 

@@ -3,8 +3,8 @@ package io.helenus.engine.admin;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The levels of the loggers of this process. A program that has a log that can be adjusted provides one
-/// ([java.util.ServiceLoader]). Any thread.
+/// Reads and changes the log levels of this process. A program with an adjustable logging backend provides an
+/// implementation ([java.util.ServiceLoader]). Any thread.
 public interface LogLevels {
     /// Of those loggers that have a level of their own, by name; the root is `ROOT`.
     Map<String, String> levels();

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
 
-/// How much is logged.
+/// The routes that show and change log levels.
 final class LoggingRoutes {
     private static final String OURS = "io.helenus.";
 

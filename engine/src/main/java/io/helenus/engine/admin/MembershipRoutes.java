@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
-/// Who is in the cluster is changed by its operators.
+/// The routes that decommission this node and remove a dead one.
 final class MembershipRoutes {
     private final NodeControl node;
 

@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// What requests cost, and who causes them.
+/// The routes for request histograms, thread pool statistics and the sampling of top partitions.
 final class MetricsRoutes {
     private static final double[] PERCENTILES = {0.5, 0.75, 0.95, 0.98, 0.99};
     private static final long SAMPLE_MILLIS = 10_000;

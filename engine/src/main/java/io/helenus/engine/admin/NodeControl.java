@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// The node as its operator sees it. Any thread.
+/// The node's state and operations, as the admin routes use them. Any thread.
 public interface NodeControl {
     /// Who it is.
     NodeInfo info();

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/// What concerns the node as a whole.
+/// The node-wide routes: version, info, clients, flush, drain and the native transport.
 final class NodeRoutes {
     private static final double MIB = 1 << 20;
 

@@ -13,10 +13,10 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Which share of all keys each node has, for one way to replicate. Immutable.
+/// Each node's effective share of the token ring under one replication setting. Immutable.
 ///
-/// @param shares by host id; empty if there is no single answer
-/// @param note why there is none
+/// @param shares by host id; empty if effective ownership is undefined
+/// @param note why it is undefined
 record Ownership(Map<UUID, Double> shares, @Nullable String note) {
     private static final String TRACES =
             "system_traces"; // what there is without keyspaces of users

@@ -1,8 +1,8 @@
 package io.helenus.engine.admin;
 
-/// What a repair has done.
+/// The result of a repair.
 ///
-/// @param tables whose replicas were compared
-/// @param bytes that nodes have sent
-/// @param partitions of which a replica lacked something
+/// @param tables the number of tables whose replicas were compared
+/// @param bytes sent between nodes
+/// @param partitions the number of partitions that were out of sync
 public record RepairReport(int tables, long bytes, long partitions) {}

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/// The nodes of the cluster, what each has, and who has a key.
+/// The routes that show the cluster's nodes, their tokens and ownership, and the replicas of a key.
 final class RingRoutes {
     private final NodeControl node;
 

@@ -34,7 +34,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Snapshots, backups, and taking files in.
+/// The routes for snapshots, incremental backups and the import of SSTables.
 final class SnapshotRoutes {
     private static final long SECONDS_MIN = 60;
     private static final long SECONDS_MAX = 100L * 366 * 24 * 3600;

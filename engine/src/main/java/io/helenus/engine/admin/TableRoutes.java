@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/// What the tables consist of.
+/// The routes that report table statistics and compaction thresholds.
 final class TableRoutes {
     private static final double MICROS_PER_MILLI = 1_000;
     private static final long MILLIS_PER_SECOND = 1_000;

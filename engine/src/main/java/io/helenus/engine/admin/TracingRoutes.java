@@ -4,7 +4,7 @@ import io.helenus.engine.json.Json;
 import io.helenus.engine.tracing.TraceSampling;
 import java.util.List;
 
-/// How many of the requests are traced whose clients do not ask for it.
+/// The routes that show and set the probability of tracing a request whose client did not ask for a trace.
 final class TracingRoutes {
     private final TraceSampling sampling;
 

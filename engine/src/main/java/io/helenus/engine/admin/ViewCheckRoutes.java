@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/// Whether materialized views have what their tables have.
+/// The route that compares a materialized view with its base table, and optionally repairs it.
 public final class ViewCheckRoutes {
     /// Compares views with their tables.
     @FunctionalInterface

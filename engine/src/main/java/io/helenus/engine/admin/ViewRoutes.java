@@ -6,7 +6,7 @@ import io.helenus.engine.schema.system.ViewBuildTables.Status;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Materialized views.
+/// The route that reports the build status of a materialized view.
 final class ViewRoutes {
     private final NodeControl node;
     private final TableSelection tables;

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /// Takes and uploads a base of each table that has none or an old one. It handles one table at a time, so that few
-/// SSTables are held back from deletion. One thread.
+/// SSTables are pinned. One thread.
 final class BaseScheduler {
     private static final long FLUSH_MINUTES_MAX = 10;
 

@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Expires a timeline's events, and deletes from the store what its uploaded catalog no longer needs. It runs on the
-/// thread that takes bases, so no base is in the making meanwhile.
+/// thread that takes bases, so it never overlaps with one.
 final class Cleaner {
     private static final long INTERVAL_MILLIS_MAX = TimeUnit.HOURS.toMillis(1);
 

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
-/// Removes the events that no moment from a horizon on needs. Stateless.
+/// Removes the catalog events that are not needed to restore any moment from a given horizon on. Stateless.
 final class Retention {
     private Retention() {}
 

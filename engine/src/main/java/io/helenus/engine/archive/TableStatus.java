@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Where an archived table stands at the end of a catalog.
+/// The state of an archived table after the last event of a catalog.
 ///
 /// @param base the latest one; null if there is none since the last gap
 /// @param isRestorable whether a base since the last gap is uploaded

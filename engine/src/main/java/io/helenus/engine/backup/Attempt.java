@@ -3,7 +3,7 @@ package io.helenus.engine.backup;
 import io.helenus.engine.json.Json;
 import java.util.UUID;
 
-/// One try to complete a backup.
+/// One attempt to complete a backup.
 public record Attempt(String name, UUID backupId, UUID id) {
     static Attempt of(Json.Members json) {
         return new Attempt(

@@ -3,7 +3,7 @@ package io.helenus.engine.backup;
 import io.helenus.engine.json.Json;
 import org.jspecify.annotations.Nullable;
 
-/// What a location says about one backup.
+/// The status of one backup, as read from its location.
 ///
 /// @param header null if it is damaged
 /// @param manifest null if the backup is incomplete or damaged

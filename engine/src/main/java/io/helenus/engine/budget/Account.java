@@ -1,6 +1,6 @@
 package io.helenus.engine.budget;
 
-/// What [Charge] charges to: the request that the current thread works on.
+/// The target of a [Charge]: the account of the request that the current thread is executing.
 public sealed interface Account permits LoopAccount, RequestAccount {
     /// Charges memory that is held until the request ends, and the work of filling it.
     ///

@@ -3,7 +3,7 @@ package io.helenus.engine.clock;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-/// Timestamps for writes that bring none of their own: microseconds since 1970, strictly increasing. Any
+/// Generates timestamps for writes that have no client timestamp: microseconds since 1970, strictly increasing. Any
 /// thread.
 public final class WriteClock implements IssuedTimes {
     private final LongSupplier wallMicros;

@@ -31,8 +31,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/// Transformations and states to bytes and back, as the package's tables say. Stateless; any
-/// thread.
+/// Serialises cluster states and transformations; the package documents the format. Stateless; any thread.
 public final class ClusterCodec {
     public static final int NAME_BYTES_MAX = 256;
     public static final int NODES_MAX = 4096;

@@ -31,7 +31,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The parts of the next state of a cluster while they are made. For one thread.
+/// Builds the next [ClusterState]. One thread.
 final class ClusterEdit {
     private final TreeMap<UUID, ClusterNode> nodes;
     private final TreeSet<UUID> members;
@@ -240,7 +240,7 @@ final class ClusterEdit {
             for (long token : other.tokens()) {
                 if (wanted.contains(token)) {
                     throw new InvalidTransformationException(
-                            "Token %d is of %s already".formatted(token, other));
+                            "Token %d already belongs to %s".formatted(token, other));
                 }
             }
         }

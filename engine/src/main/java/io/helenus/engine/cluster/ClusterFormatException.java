@@ -1,7 +1,6 @@
 package io.helenus.engine.cluster;
 
-/// Bytes that are no cluster metadata, or come from a release that knows more. Says what is wrong
-/// and where.
+/// Cluster metadata is malformed, or was written by a newer release. The message states the problem and its offset.
 public final class ClusterFormatException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

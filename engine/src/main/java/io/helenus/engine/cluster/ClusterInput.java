@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 
-/// Reads the parts that the package has tables of.
+/// Decodes the field types of cluster metadata; the package documents them.
 public final class ClusterInput extends CheckedInput {
     public ClusterInput(ByteBuffer source) {
         super(source);

@@ -7,10 +7,10 @@ import io.helenus.gossip.ring.TokenAllocator;
 import java.util.List;
 import java.util.UUID;
 
-/// A node as the log knows it.
+/// A node as it is registered in the metadata log.
 ///
-/// @param endpoint for other nodes
-/// @param nativeEndpoint for clients
+/// @param endpoint its internode address
+/// @param nativeEndpoint its address for clients
 /// @param tokens ascending, at least one
 /// @param release the Helenus release that it runs, as [Release#text]
 public record ClusterNode(

@@ -8,7 +8,7 @@ import java.util.Collection;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/// Writes the parts that the package has tables of.
+/// Encodes the field types of cluster metadata; the package documents them.
 public final class ClusterOutput {
     private final ByteWriter out = new ByteWriter();
 

@@ -2,8 +2,8 @@ package io.helenus.engine.cluster;
 
 import org.jspecify.annotations.Nullable;
 
-/// What somebody wants of the cluster. It is asked again for each state that the change is tried
-/// on, so what it says always fits the state that it will be applied to.
+/// Computes the transformation to propose for a given cluster state. It is called again for each state on which the
+/// proposal is tried, so the transformation always matches the state that it is applied to.
 @FunctionalInterface
 public interface ClusterPlanner {
     /// @return what to change, or null if the state is as wanted

@@ -14,8 +14,8 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// What is proposed to a cluster. Each planner may be asked any number of times, on other states,
-/// and says null when its end is reached, so it can also be proposed again after a restart.
+/// The standard [ClusterPlanner]s. Each may be called any number of times, with different states, and returns null once
+/// its goal is reached, so it can also be proposed again after a restart.
 public final class ClusterPlans {
     private ClusterPlans() {}
 

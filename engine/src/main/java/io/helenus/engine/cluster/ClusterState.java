@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// All that a cluster agrees on after one epoch. Immutable.
+/// The committed cluster metadata at one epoch. Immutable.
 public final class ClusterState {
     /// Metadata members that a cluster has if it has so many nodes.
     public static final int MEMBERS_TARGET = 3;

@@ -1,7 +1,7 @@
 package io.helenus.engine.cluster;
 
-/// A transformation does not fit the state that it was to be applied to. Each node that has this
-/// state says the same.
+/// A transformation cannot be applied to a cluster state. The check is deterministic: every node with that state throws
+/// the same exception.
 public final class InvalidTransformationException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

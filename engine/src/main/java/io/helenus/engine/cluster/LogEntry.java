@@ -3,13 +3,13 @@ package io.helenus.engine.cluster;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 
-/// One entry of the log.
+/// One entry of the metadata log.
 ///
-/// @param epoch the number of this entry; it applies to the state of the epoch before
-/// @param proposalId of what somebody asked for: however often that is tried, it is in the log once
-/// @param proposer host id of the node that proposed it first
-/// @param transformation as [ClusterCodec] writes it; read when it is applied, as the types that it
-/// names are those of the schema before it
+/// @param epoch the number of this entry; it applies to the state of the previous epoch
+/// @param proposalId identifies the proposal, which is committed at most once however often it is retried
+/// @param proposer the host id of the node that first proposed it
+/// @param transformation encoded by [ClusterCodec]; decoded only when it is applied, because it refers to the types of
+///     the preceding schema
 public record LogEntry(long epoch, UUID proposalId, UUID proposer, ByteBuffer transformation) {
     public LogEntry {
         if (epoch < 1) {

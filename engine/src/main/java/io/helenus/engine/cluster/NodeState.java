@@ -1,6 +1,6 @@
 package io.helenus.engine.cluster;
 
-/// How far a node is in the cluster. Its number is in the log.
+/// A node's membership state. Its number is stored in the metadata log.
 public enum NodeState {
     /// Registered, its tokens are its own; its data are on their way.
     JOINING(1),

@@ -2,9 +2,9 @@ package io.helenus.engine.cluster;
 
 import io.helenus.engine.schema.ReplicationParams;
 
-/// The rows of a keyspace whose replication was changed are on their way. Until all have come, reads ask those who had
-/// them before, and writes go to those as well as to those who get them. See [RelocationChange].
+/// A keyspace's replication change whose data is being streamed. Until streaming finishes, reads go to the old
+/// replicas, and writes go to both the old and the new ones. See [RelocationChange].
 ///
-/// @param before how the rows were replicated
-/// @param hasMoved whether all are where the new replication wants them: reads ask there, and writes still go to both
+/// @param before the previous replication
+/// @param hasMoved whether streaming has finished: reads then go to the new replicas, and writes still go to both
 public record Relocation(ReplicationParams before, boolean hasMoved) {}

@@ -6,15 +6,14 @@ import io.helenus.gossip.ring.Ring;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a keyspace follow a change of its replication.
+/// The steps by which a keyspace's data moves to its new replicas after a replication change.
 ///
-/// | rows     | reads ask             | writes go also to     | it goes on when                              |
-/// |----------|-----------------------|-----------------------|----------------------------------------------|
-/// | are away | those who had them    | those who get them    | all nodes know that, and all who get them    |
-/// |          |                       |                       | have them                                    |
-/// | moved    | those who got them    | those who had them    | all nodes know that                          |
+/// | phase | reads go to | writes also go to | the next step waits for |
+/// |---|---|---|---|
+/// | streaming | the old replicas | the new replicas | all nodes to apply the state, then streaming |
+/// | streamed | the new replicas | the old replicas | all nodes to apply the state |
 ///
-/// It waits for a change of the ring that has begun; see [ReplicationChecks].
+/// It waits for a ring change that has already begun; see [ReplicationChecks].
 public final class RelocationChange implements StagedChange {
     private static final Done DONE = new Done();
 

@@ -5,10 +5,10 @@ import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaNames;
 import org.jspecify.annotations.Nullable;
 
-/// A keyspace that wants more replicas than there are nodes once one of them has left.
+/// A keyspace whose replication factor would exceed the number of nodes after one node has left.
 ///
-/// @param factor replicas that it wants, in the data centre of that node if it counts by data centre
-/// @param nodes that there are for them before the node leaves
+/// @param factor its replication factor; that of the node's data centre if it has one for each data centre
+/// @param nodes the nodes available as replicas before the node leaves
 public record ReplicaShortage(String keyspace, int factor, int nodes) {
     /// The first one that there would be without the node, or null. Keyspaces of the system make do with fewer replicas.
     public static @Nullable ReplicaShortage without(ClusterNode leaving, ClusterState state) {

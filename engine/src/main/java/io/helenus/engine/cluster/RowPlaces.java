@@ -4,11 +4,11 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Where the rows of users are, as far as ring and keyspaces do not say it.
+/// The placement of user data, where it cannot be derived from the ring and the keyspaces.
 ///
-/// @param areOnRing whether they are where the ring says; nodes of an earlier release joined without the rows of their
-///     ranges
-/// @param relocations under way, by keyspace
+/// @param areOnRing whether the data is on the replicas that the ring assigns; nodes of an earlier release joined
+///     without streaming their ranges
+/// @param relocations the replication changes in progress, by keyspace
 record RowPlaces(boolean areOnRing, SortedMap<String, Relocation> relocations) {
     static final RowPlaces ON_RING = new RowPlaces(true, new TreeMap<>());
 

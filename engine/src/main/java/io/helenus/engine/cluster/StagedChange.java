@@ -1,10 +1,11 @@
 package io.helenus.engine.cluster;
 
-/// A change of who has which rows, with work between its entries in the log. Says what has to be done next, for each state
-/// that it is asked with, and is told when something was done that no state shows; so it can be begun anew after a
-/// crash, by anybody.
+/// A change of data ownership that takes several metadata log entries, with work such as streaming between them. It
+/// returns the next step for a given cluster state, and its driver reports completed work that the state does not
+/// record. Any node can therefore restart it after a crash.
 ///
-/// Every step is safe for requests that go by the state before it: what one of them has written, the other one reads.
+/// Every step is safe for requests that still use the previous state: a write under either state is visible to a read
+/// under the other.
 ///
 /// Driven by one thread; the planners of its changes may run on another.
 public sealed interface StagedChange permits MembershipChange, MoveChange, RelocationChange {

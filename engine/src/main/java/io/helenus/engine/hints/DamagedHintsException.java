@@ -2,7 +2,7 @@ package io.helenus.engine.hints;
 
 import java.io.IOException;
 
-/// A file does not begin as one of hints, so that nothing in it can be found.
+/// A hint file has no valid header, so none of its records can be read.
 final class DamagedHintsException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -7,7 +7,7 @@ import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
-/// LZ4 blocks of payloads. The library is loaded with the first use. Stateless.
+/// Compresses hint payloads as LZ4 blocks. The library is loaded on first use. Stateless.
 final class HintCompression {
     private static final LZ4Compressor COMPRESSOR = LZ4Factory.fastestInstance().fastCompressor();
     private static final LZ4SafeDecompressor DECOMPRESSOR =

@@ -4,7 +4,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/// What has become of hints since the node started. Any thread.
+/// Counts hints by outcome since the node started. Any thread.
 final class HintCounts {
     private final LongAdder[] lost = new LongAdder[HintLoss.values().length];
     final LongAdder kept = new LongAdder();

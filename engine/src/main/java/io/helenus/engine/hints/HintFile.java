@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A file of a host, as its name and the disk tell. Of the owner.
+/// One hint file of a target host, with what its name and file attributes say. Confined to the owner executor.
 final class HintFile {
     static final String ENDING = ".hints";
     static final String TAKEN = ".taken";

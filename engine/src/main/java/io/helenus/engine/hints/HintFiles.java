@@ -13,7 +13,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What earlier lives of the node have left in the directory of hints. Stateless; does I/O.
+/// Finds the hint files that earlier runs of the node have left in the hints directory. Stateless; does I/O.
 final class HintFiles {
     private static final Logger LOG = LoggerFactory.getLogger(HintFiles.class);
 

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
-/// Header and records of one file, as the package draws them. Looks at bytes in memory, does no I/O.
-/// One thread.
+/// Encodes and decodes the header and records of one hint file; the package documents the format. Does no I/O. One
+/// thread.
 final class HintFormat {
     static final int HEADER_BYTES = 36;
     static final int RECORD_HEADER_BYTES = 36;
@@ -62,7 +62,7 @@ final class HintFormat {
         UUID found = new UUID(header.getLong(HOST_AT), header.getLong(HOST_AT + Long.BYTES));
         if (version != VERSION || !found.equals(host)) {
             throw new DamagedHintsException(
-                    "%s is of version %d and for host %s, expected %d and %s"
+                    "%s has version %d and target host %s, expected %d and %s"
                             .formatted(name, version, found, VERSION, host),
                     false);
         }

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The files of one host, oldest first; hints go to the end of the last. Of the owner.
+/// The hint files of one target host, oldest first; new hints are appended to the last. Confined to the owner executor.
 ///
-/// A disk that is full or fails costs hints and a line in the log, nothing else: the file that it happened
-/// to gets no more, and after a while the next hint tries a new one.
+/// A full or failing disk only loses hints and logs a line: the affected file is not appended to again, and after a
+/// delay the next hint tries a new file.
 final class HintLog {
     private static final Logger LOG = LoggerFactory.getLogger(HintLog.class);
     private static final long REST_NANOS = TimeUnit.SECONDS.toNanos(1);

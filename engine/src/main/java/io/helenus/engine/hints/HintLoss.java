@@ -1,6 +1,6 @@
 package io.helenus.engine.hints;
 
-/// Why a write that a replica did not take is not kept for it.
+/// The reason why no hint was stored for a write that a replica missed.
 public enum HintLoss {
     /// `hinted_handoff_enabled` is false, or an operator has said so since.
     DISABLED,

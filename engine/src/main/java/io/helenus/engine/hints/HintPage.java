@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hints that are sent together. Filled, sent and judged by the owner; answers come on any thread.
+/// A page of hints that are sent together. The owner executor fills it, sends it and evaluates the results; responses
+/// arrive on any thread.
 final class HintPage {
     private static final Logger LOG = LoggerFactory.getLogger(HintPage.class);
 

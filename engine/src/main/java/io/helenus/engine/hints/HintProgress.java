@@ -7,8 +7,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/// Up to where a file was taken, in a small file beside it. It is not forced: whoever loses power delivers
-/// some hints again. Of the owner.
+/// Saves the replay position of a hint file in a small file beside it. It is not fsynced, so some hints may be replayed
+/// again after a power loss. Confined to the owner executor.
 final class HintProgress implements Closeable {
     private static final int TAIL_BYTES = 4096;
 

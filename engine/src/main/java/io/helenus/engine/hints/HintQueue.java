@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Hints that wait for the owner, bounded in bytes. Any thread adds, the owner takes.
+/// The hints that wait to be written, bounded in bytes. Any thread adds; the owner executor drains it.
 final class HintQueue {
     private static final int HINT_BYTES = 96; // of the objects around a payload
 

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads a file of hints from front to back. What is damaged is passed over, with a line in the log. Of
-/// the owner.
+/// Reads a hint file sequentially. It logs and skips corrupt parts. Confined to the owner executor.
 final class HintReader implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HintReader.class);
     private static final int WINDOW_BYTES = 128 << 10;

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Gives a host the hints that were there for it when this began, oldest first: sends a page, waits for all
-/// its answers, notes how far it came, and takes its time for the next one. Of the owner.
+/// Replays to one host the hints that existed when the replay began, oldest first: it sends a page, waits for all
+/// responses, saves its position, and pauses as the throttle requires. Confined to the owner executor.
 final class HintReplay {
     private static final Logger LOG = LoggerFactory.getLogger(HintReplay.class);
     private static final int HINTS_MAX = 1024;

@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Which hints are kept, and how fast they are delivered. An operator may change it while the node runs;
-/// a restart brings the settings back. Any thread.
+/// The run-time settings of hinted handoff: which hints are stored, and how fast they are replayed. An operator may
+/// change them while the node runs; a restart restores the configured values. Any thread.
 public final class HintRules {
     private final long hostBytesMax;
     private volatile boolean enabled;

@@ -2,14 +2,14 @@ package io.helenus.engine.hints;
 
 import java.util.Map;
 
-/// What has become of hints since the node started.
+/// The outcomes of hints since the node started.
 ///
 /// @param kept written to files
-/// @param delivered taken by their hosts
-/// @param refused by their hosts for good
-/// @param expired too old when their turn came
-/// @param damagedBytes of files that held no readable hints
-/// @param lost never kept; every reason is there
+/// @param delivered acknowledged by their targets
+/// @param refused permanently refused by their targets
+/// @param expired expired before their replay
+/// @param damagedBytes of hint files that could not be decoded
+/// @param lost never stored, by reason; has an entry for every reason
 public record HintStatistics(
         long kept,
         long delivered,

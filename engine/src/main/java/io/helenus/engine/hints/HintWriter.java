@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.UUID;
 
-/// The end of a file that hints are appended to. Of the owner.
+/// Appends hints to one file. Confined to the owner executor.
 final class HintWriter implements Closeable {
     private final BlockFile file;
     private final HintFormat format;

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps writes that replicas did not take, and gives them to these when they are back. Any thread may call
-/// it, and never waits; the package says who does the work.
+/// The entry point of hinted handoff: stores the writes that replicas have missed, and replays them when those replicas
+/// are up again. Any thread may call it, and no call blocks; the package describes the threads.
 public final class Hints {
     private static final Logger LOG = LoggerFactory.getLogger(Hints.class);
     private static final long QUEUE_BYTES_MAX = 16 << 20;

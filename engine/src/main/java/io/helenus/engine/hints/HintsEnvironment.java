@@ -6,11 +6,11 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// What [Hints] need of the node that they run in.
+/// The dependencies of [Hints].
 ///
-/// @param owner runs one task at a time, in their order, and may wait for disks
-/// @param timer runs things anywhere; they only go to the owner
-/// @param random used by the owner alone
+/// @param owner a serial executor that may block on the disk
+/// @param timer may run its actions on any thread; they only submit tasks to `owner`
+/// @param random used only on `owner`
 public record HintsEnvironment(
         StorageFiles files,
         Executor owner,

@@ -4,22 +4,22 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
 
-/// What an operator may say about hints. Names in brackets are those of the settings.
+/// The settings of hinted handoff, with their names in parentheses.
 ///
-/// @param directory of the files; made when it is needed (`hints_directory`)
-/// @param enabled whether new hints are kept, at first (`hinted_handoff_enabled`)
-/// @param disabledDatacenters whose hosts get none, at first (`hinted_handoff_disabled_datacenters`)
-/// @param window a host that has been away for longer gets no new ones (`max_hint_window`)
-/// @param throttleBytes that a delivery may send in a second, shared among the other nodes of the
-///     cluster; 0 for no limit (`hinted_handoff_throttle`)
-/// @param deliveriesMax hosts that get theirs at the same time (`max_hints_delivery_threads`)
-/// @param flushPeriod after which a hint is on stable storage (`hints_flush_period`)
-/// @param fileBytesMax after which a new file begins (`max_hints_file_size`)
-/// @param hostBytesMax of all files of a host; 0 for no limit (`max_hints_size_per_host`)
-/// @param cleansUp whether files are deleted as soon as all in them is too old, rather than when their turn
-///     comes (`auto_hints_cleanup_enabled`)
+/// @param directory of the hint files; created on first use (`hints_directory`)
+/// @param enabled whether new hints are stored, initially (`hinted_handoff_enabled`)
+/// @param disabledDatacenters whose hosts get no hints, initially (`hinted_handoff_disabled_datacenters`)
+/// @param window a host that has been down for longer gets no new hints (`max_hint_window`)
+/// @param throttleBytes the replay rate per second, divided among the other nodes of the cluster; 0 for no limit
+///     (`hinted_handoff_throttle`)
+/// @param deliveriesMax hosts to which hints are replayed concurrently (`max_hints_delivery_threads`)
+/// @param flushPeriod after which a hint is durable (`hints_flush_period`)
+/// @param fileBytesMax the size at which a new file is started (`max_hints_file_size`)
+/// @param hostBytesMax of all files of one host; 0 for no limit (`max_hints_size_per_host`)
+/// @param cleansUp whether a file is deleted as soon as all its hints have expired, rather than at its replay
+///     (`auto_hints_cleanup_enabled`)
 /// @param compresses whether payloads are compressed with LZ4 (`hints_compression`)
-/// @param roomBytesMin free space that hints leave to others (`min_free_space_per_drive`)
+/// @param roomBytesMin free disk space that hints must leave (`min_free_space_per_drive`)
 public record HintsOptions(
         Path directory,
         boolean enabled,

@@ -3,8 +3,8 @@ package io.helenus.engine.hints;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A host and what is kept for it. The volatile fields are written by the owner, but for
-/// [#downSinceMillis], and read by any thread; the others are the owner's.
+/// The hint state of one target host. Any thread may read the volatile fields; the owner executor writes them, except
+/// for [#downSinceMillis]. The other fields are confined to the owner executor.
 final class HostHints {
     private static final long UP = Long.MAX_VALUE;
 

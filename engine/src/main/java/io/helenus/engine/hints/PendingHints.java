@@ -2,9 +2,9 @@ package io.helenus.engine.hints;
 
 import java.util.UUID;
 
-/// What is kept for a host.
+/// A summary of the hints that are stored for one host.
 ///
-/// @param oldestMillis when its oldest file was begun, in milliseconds since 1970
-/// @param newestMillis when its newest file was written last
+/// @param oldestMillis when its oldest file was created, in milliseconds since 1970
+/// @param newestMillis when its newest file was last written
 public record PendingHints(
         UUID host, int files, long bytes, long oldestMillis, long newestMillis) {}

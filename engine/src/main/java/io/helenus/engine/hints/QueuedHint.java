@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A hint on its way to a file. Immutable.
+/// A hint that waits to be written to a file. Immutable.
 final class QueuedHint {
     private static final Logger LOG = LoggerFactory.getLogger(QueuedHint.class);
 

@@ -1,6 +1,6 @@
 package io.helenus.engine.messaging;
 
-/// The connection on which a request came: the cheapest way for its answer.
+/// The connection on which a request arrived, which is the cheapest path for its response.
 @FunctionalInterface
 public interface AnswerPath {
     /// Sends an answer back, later. Any thread.

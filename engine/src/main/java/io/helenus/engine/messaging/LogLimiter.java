@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Keeps what strangers can cause from filling the log: one line a minute for each key. Any thread.
+/// Rate-limits log lines that remote peers can cause, to one a minute for each key. Any thread.
 public final class LogLimiter {
     private static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final int KEYS_MAX = 1024;

@@ -3,17 +3,17 @@ package io.helenus.engine.messaging;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// A message between nodes. Immutable: nobody changes the payload after the message was made, neither
-/// its bytes nor the buffer's position and limit.
+/// An internode message. Immutable: neither the payload's bytes nor the buffer's position and limit may change after
+/// the message is created.
 ///
 /// @param version the [MessagingVersion] that the payload is encoded for; a response has that of its request
-/// @param id of a request, chosen by who asks, and of its answers; 0 if none is expected
-/// @param epoch of the metadata log, up to which the sender has applied it
-/// @param deadlineNanos when it is worth nothing any more, by the monotonic clock of the node that
-///     holds it: the sender's before it is sent, the receiver's after
+/// @param id of a request, chosen by the requester and repeated in the responses; 0 if no response is expected
+/// @param epoch the metadata epoch that the sender has applied
+/// @param deadlineNanos when the message expires, by the monotonic clock of the node that holds it: the sender's before
+///     it is sent, the receiver's afterwards
 /// @param payload from its position to its limit
-/// @param route of a request that is meant for several nodes; null for all others
-/// @param back where an answer can be sent to who has sent this message; null if there is no such short way
+/// @param route of a request for several nodes; null for all other messages
+/// @param back the direct path for a response to the sender; null if there is none
 /// @param serviceLevel the id of the service level that a request is scheduled in, or [#NO_LEVEL]
 public record Message(
         Verb verb,

@@ -2,7 +2,7 @@ package io.helenus.engine.messaging;
 
 import io.helenus.gossip.Endpoint;
 
-/// Does what messages of one verb ask for. Runs on the executor that it was registered with.
+/// Handles the messages of one verb. Runs on the executor that it was registered with.
 @FunctionalInterface
 public interface MessageHandler {
     /// @param from who has sent it

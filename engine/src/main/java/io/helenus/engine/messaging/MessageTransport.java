@@ -2,10 +2,10 @@ package io.helenus.engine.messaging;
 
 import io.helenus.gossip.Endpoint;
 
-/// Takes messages to other nodes: over sockets in a real cluster, through a simulated network in tests.
+/// Delivers messages to other nodes: over sockets in a real cluster, through a simulated network in tests.
 ///
-/// Any message may be lost, come late, or come after others that were sent later; none comes damaged.
-/// Nothing is ever delivered within a call of [#send], not even to the node itself. Any thread.
+/// A message may be lost, delayed or reordered, but never arrives corrupted. Nothing is delivered within a call of
+/// [#send], not even to the node itself. Any thread.
 public interface MessageTransport {
     /// The node that this transport belongs to; messages to it come back to it.
     Endpoint self();

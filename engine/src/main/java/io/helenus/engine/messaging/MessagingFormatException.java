@@ -1,6 +1,6 @@
 package io.helenus.engine.messaging;
 
-/// Bytes of another node make no sense. The connection is closed.
+/// Another node has sent malformed bytes. The connection is closed.
 public final class MessagingFormatException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

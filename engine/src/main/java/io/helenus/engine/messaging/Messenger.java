@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Requests and responses over a [MessageTransport]: finds the handler of what comes in, and for each
-/// request calls its callback exactly once, with the response or with why there is none. Any thread.
+/// Implements requests and responses over a [MessageTransport]. It dispatches incoming messages to their handlers, and
+/// calls each request's callback exactly once, with the response or a failure. Any thread.
 public final class Messenger implements MessageTransport.Receiver, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Messenger.class);
 
@@ -120,7 +120,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
 
     private void register(Verb verb, Registered registered) {
         if (verb == Verb.UNKNOWN || !handlers.compareAndSet(verb.ordinal(), null, registered)) {
-            throw new IllegalStateException(verb + " has a handler already, or may have none");
+            throw new IllegalStateException(verb + " already has a handler, or cannot have one");
         }
     }
 
@@ -319,7 +319,8 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private void answer(Endpoint to, Message request, Message.Kind kind, ByteBuffer payload) {
         if (request.kind() != Message.Kind.REQUEST) {
             throw new IllegalArgumentException(
-                    "A message %s of %s wants no answer".formatted(request.kind(), request.verb()));
+                    "A %s message of verb %s expects no response"
+                            .formatted(request.kind(), request.verb()));
         }
         Message answer =
                 new Message(
@@ -380,7 +381,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
             case Route.PassedOn passedOn -> {
                 from = passedOn.asker();
                 if (!members.test(from)) {
-                    LOG.debug("{} passes a message of {} on, who is no member", sender, from);
+                    LOG.debug(
+                            "{} forwarded a message from {}, which is not a cluster member",
+                            sender,
+                            from);
                     done.run();
                     return;
                 }
@@ -415,7 +419,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         for (Endpoint node : nodes) {
             id++;
             if (id == 0 || !members.test(node)) {
-                LOG.debug("{} wants a message passed on to {}, who is no member", asker, node);
+                LOG.debug(
+                        "{} asked to forward a message to {}, which is not a cluster member",
+                        asker,
+                        node);
                 continue;
             }
             post(node, ForwardedRequest.copy(message, id, route));
@@ -530,7 +537,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         counters.dropped(message.verb());
         if (message.kind() == Message.Kind.RESPONSE
                 && reason == MessageTransport.DropReason.TOO_LARGE) {
-            failInstead(to, message, "the answer is too large to be sent: " + text);
+            failInstead(to, message, "the response is too large to be sent: " + text);
             return;
         }
         if (message.kind() != Message.Kind.REQUEST || message.route() instanceof Route.PassedOn) {
@@ -558,7 +565,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
 
     private void timedOut(Pending request) {
         timedOut.increment();
-        String text = "%s did not answer %s in time".formatted(request.to(), request.verb());
+        String text = "%s did not respond to %s in time".formatted(request.to(), request.verb());
         fail(request, new RequestFailure(RequestFailure.Reason.TIMEOUT, 0, text));
     }
 

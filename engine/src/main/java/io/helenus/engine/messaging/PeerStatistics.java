@@ -4,7 +4,7 @@ import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.Map;
 
-/// What went between this node and another one since this one started.
+/// The traffic between this node and one peer since this node started.
 ///
 /// @param lanes urgent, small, large
 public record PeerStatistics(Endpoint peer, List<LaneStatistics> lanes) {

@@ -12,15 +12,14 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The requests that wait for their answers. Any thread, and no thread waits for another one.
+/// The requests that await a response. Any thread; lock-free.
 ///
-/// A table of fixed size holds a list of requests in each slot. Lists never change once they are in the
-/// table: adding puts a new head before the old one, removing puts a copy without the request in the
-/// place of the list, each with one compare-and-set. Who has removed a request owns it, so that it ends
-/// once. Nearly all lists have one member or none.
+/// A fixed-size table holds an immutable list of requests in each slot. Adding prepends a new head, and removing
+/// replaces the list with a copy without the request, each with one compare-and-set. The thread that removes a request
+/// owns it, so the request completes once. Nearly all lists have at most one element.
 ///
-/// There is one timer for all, armed for the earliest deadline that the last look at the table found. As
-/// long as nodes answer, that is one look in the time that a request may take.
+/// All requests share one timer, set to the earliest deadline that the last scan of the table found. As long as nodes
+/// respond, the table is scanned once per request timeout.
 final class PendingRequests {
     /// How late a time-out may come.
     static final long TICK_NANOS = 10_000_000;

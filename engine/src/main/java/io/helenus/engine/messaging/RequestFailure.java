@@ -1,8 +1,8 @@
 package io.helenus.engine.messaging;
 
-/// Why there is no response.
+/// The reason why a request got no response.
 ///
-/// @param code of the verb's own, if the reason is [Reason#REMOTE]; else 0
+/// @param code the verb-specific error code if the reason is [Reason#REMOTE]; otherwise 0
 /// @param text for logs and errors
 public record RequestFailure(Reason reason, int code, String text) {
     /// What is known about the request: whether it may have been carried out.

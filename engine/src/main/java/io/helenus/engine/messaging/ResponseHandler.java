@@ -2,8 +2,8 @@ package io.helenus.engine.messaging;
 
 import io.helenus.gossip.Endpoint;
 
-/// Hears how a request went: exactly one of its methods is called, once, never within the request
-/// itself, on the executor that was given with it.
+/// The callback of a request. Exactly one of its methods is called, once, on the executor that was passed with it, and
+/// never within the call that sends the request.
 public interface ResponseHandler {
     void onResponse(Endpoint from, Message response);
 

@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// How a request travels that is meant for several nodes: once to the first of them, which passes it on
-/// to the others; each answers whoever asked. Bytes stand before the payload (layout: see the package).
+/// The forwarding information of a request for several nodes. The request is sent once, to the first node, which
+/// forwards it to the others; each responds to the original requester. It is encoded before the payload (layout: see
+/// the package).
 public sealed interface Route {
     /// How many nodes one message can be passed on to.
     int NODES_MAX = 255;
@@ -25,7 +26,7 @@ public sealed interface Route {
             nodes = List.copyOf(nodes);
             if (nodes.isEmpty() || nodes.size() > NODES_MAX) {
                 throw new IllegalArgumentException(
-                        "A message is passed on to %d nodes, must be from 1 to %d"
+                        "A message is forwarded to %d nodes, must be from 1 to %d"
                                 .formatted(nodes.size(), NODES_MAX));
             }
         }
@@ -93,7 +94,7 @@ public sealed interface Route {
             }
             return new Onward(nodes);
         } catch (BufferUnderflowException e) {
-            throw new MessagingFormatException("a route that is cut short");
+            throw new MessagingFormatException("a truncated route");
         }
     }
 

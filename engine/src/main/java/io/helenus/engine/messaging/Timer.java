@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/// Runs things later: a scheduled executor in a real node, virtual time in a simulation.
+/// Schedules delayed tasks: on a scheduled executor in a real node, in virtual time in a simulation.
 @FunctionalInterface
 public interface Timer extends Scheduler {
     /// Like [#after], but on the calling thread itself, if that has timers of its own, as an event loop has: nobody is woken then

@@ -3,8 +3,8 @@ package io.helenus.engine.messaging;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/// What a message is about. Numbers are in messages and never change; the order of the constants means
-/// nothing.
+/// The type of a message. Its number is part of the wire format and never changes; the order of the constants is
+/// irrelevant.
 public enum Verb {
     /// One of a later release. Nobody handles it, so that who asks is told so.
     UNKNOWN(0, false, Duration.ofSeconds(10)),

@@ -1,9 +1,8 @@
 package io.helenus.engine.messaging;
 
-/// Messages of one verb since this node started, requests and answers alike.
+/// Counts the messages of one verb since this node started, both requests and responses.
 ///
 /// @param sent by this node
-/// @param received from others
-/// @param dropped that were sent and did not leave, or were too old when they arrived or when their turn
-///     came
+/// @param received from other nodes
+/// @param dropped those that could not be sent, or had expired on arrival or before they were handled
 public record VerbStatistics(Verb verb, long sent, long received, long dropped) {}

@@ -8,7 +8,7 @@ import java.util.UUID;
 /// ballots with the same time are unordered, and an acceptor promises only one of them. Serialised as a version 1 UUID,
 /// as in Cassandra.
 ///
-/// @param owner random for each life of a node, with the variant of such UUIDs
+/// @param owner random for each run of a node, with the variant bits of such UUIDs
 public record Ballot(long micros, long owner) {
     /// Before all others.
     public static final Ballot NONE = new Ballot(0, 0);

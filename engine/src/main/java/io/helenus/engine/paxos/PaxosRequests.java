@@ -12,9 +12,9 @@ import java.util.random.RandomGenerator;
 
 /// The dependencies that all Paxos requests of this node share. Any thread.
 ///
-/// @param server answers for this node
+/// @param server this node's acceptor
 /// @param random for any thread
-/// @param threads go on with requests that have to wait for more than an event loop may
+/// @param threads continue the requests that have to block, which an event loop must not
 public record PaxosRequests(
         ReplicaClient calls,
         PaxosAcceptor server,

@@ -4,8 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /// An acceptor's Paxos state for one partition. Immutable.
 ///
-/// @param promised the latest ballot that it takes part in
-/// @param accepted what it has accepted last
+/// @param promised the highest ballot that it has promised
+/// @param accepted the proposal that it accepted last
 /// @param committed the ballot of the latest change that it has written to the table
 /// @param register the latest value that it has committed
 public record PaxosState(

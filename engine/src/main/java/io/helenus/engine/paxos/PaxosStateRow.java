@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// |-------------------------|-----------------------------------------------------------------------------|
 /// | `in_progress_ballot`    | the latest promise                                                          |
 /// | `proposal_ballot`       | in which `proposal` was accepted                                            |
-/// | `proposal`              | 16 bytes of the ballot of the request that wanted it first, and a mutation  |
+/// | `proposal`              | the 16-byte ballot in which it was first proposed, and a mutation           |
 /// | `most_recent_commit`    | the value of the [Register]; without a TTL while it is held                 |
 /// | `most_recent_commit_at` | ballot of the latest change that is in the table                            |
 ///

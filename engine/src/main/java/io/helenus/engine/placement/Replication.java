@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The current replication of a keyspace.
 ///
-/// @param reads finds the natural replicas
-/// @param others finds more nodes that writes go to, while rows are moved from one replication to another; null if there
-///     are none
+/// @param reads determines the natural replicas
+/// @param others determines the additional targets of writes while data is streamed for a replication change; null if
+///     there are none
 public record Replication(ReplicationParams reads, @Nullable ReplicationParams others) {}

@@ -1,6 +1,6 @@
 package io.helenus.engine.restore;
 
-/// What a [RestoreRequest] does in the present state of the cluster.
+/// The effect of a [RestoreRequest] in the current cluster state.
 public enum RestoreAction {
     /// Creates the table and fills it.
     CREATE,

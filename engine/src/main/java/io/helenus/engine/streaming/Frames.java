@@ -96,7 +96,7 @@ final class Frames {
         int found = crc(frame, end);
         if (found != expected) {
             throw new IOException(
-                    "a message was damaged on its way: checksum 0x%08x, expected 0x%08x"
+                    "a message was corrupted in transit: checksum 0x%08x, expected 0x%08x"
                             .formatted(found, expected));
         }
         return new Frame(

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Hands the frames of a connection to a worker, in order, and reads on when it is done with them.
-/// Methods run on the event loop unless they say otherwise.
+/// Passes a connection's frames to a worker, in order, and resumes reading when the worker has processed them. Methods
+/// run on the event loop unless they say otherwise.
 final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private static final Logger LOG = LoggerFactory.getLogger(StreamConnection.class);
     private static final int LOGGED_CHARS_MAX = 500;
@@ -181,7 +181,7 @@ final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        LOG.debug("A stream connection broke", cause);
+        LOG.debug("A bulk load connection failed", cause);
         var _ = context.close();
     }
 }

@@ -2,7 +2,7 @@ package io.helenus.engine.streaming;
 
 import java.io.IOException;
 
-/// The other side refuses, or says what no peer of this version says. Trying again is no use.
+/// The peer has refused a request or violated the protocol. A retry would fail too.
 public final class StreamException extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The receiving end of one connection: a message in, answers out. Does I/O; one thread at a time.
+/// The receiving end of one connection: handles each message and produces its responses. Does I/O; one thread at a
+/// time.
 final class StreamReceiver implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StreamReceiver.class);
     private static final double MIB = 1 << 20;

@@ -10,8 +10,7 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Files that have arrived in part and whose connection is gone, until they are asked for again or
-/// time is up. Any thread.
+/// Keeps partially received files whose connection has closed, until a sender resumes them or they expire. Any thread.
 final class StreamReceptions implements AutoCloseable {
     private static final long KEPT_NANOS = 600_000_000_000L;
     private static final int KEPT_MAX = 64;

@@ -8,8 +8,8 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/// Takes files that others send to this node. Connections come from the node's port for other nodes, as
-/// kind [io.helenus.engine.messaging.connection.Hello#STREAMING]; each is served on its event loop and by workers.
+/// Receives the SSTables that are bulk-loaded into this node. Connections arrive on the internode port, as kind
+/// [io.helenus.engine.messaging.connection.Hello#STREAMING]; each is served by its event loop and by workers.
 public final class StreamService implements AutoCloseable {
     /// Connections at a time.
     public static final int CONNECTIONS_MAX = 64;

@@ -3,7 +3,7 @@
 /// [io.helenus.engine.streaming.StreamSender] sends them. A [io.helenus.engine.streaming.ReplicaMap] tells the
 /// sender which node needs which token ranges.
 ///
-/// Bootstrap, decommission and repair do not use this package: they stream rows, see [io.helenus.engine.topology].
+/// Bootstrap, decommission and repair do not use this package; see [io.helenus.engine.topology].
 ///
 /// Event loops only split frames. Workers write the files, and a connection is read again when they have
 /// processed its frames. A sender blocks its thread.

@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 
 /// The progress of streaming to one node. The package documentation has the wire format.
 ///
-/// @param bytes that other nodes have sent, and this one has compared
-/// @param partitions of which something was written; one that comes in several pages counts as often
-/// @param obstacle what is in the way; empty if nothing is
+/// @param bytes received from other nodes and compared
+/// @param partitions the number written to; a partition that spans several pages counts once for each
+/// @param obstacle what blocks streaming; empty if nothing does
 public record StreamProgress(
         boolean isDone, long bytes, long partitions, int tablesLeft, String obstacle) {
     private static final int FIXED_BYTES = 1 + Long.BYTES + Long.BYTES + Integer.BYTES;

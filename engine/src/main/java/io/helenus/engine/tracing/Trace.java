@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What was done for one request, until it ended and after that. Any thread.
+/// Collects the trace events of one request, including those that occur after it has completed. Any thread.
 public final class Trace {
     private static final ThreadLocal<@Nullable Trace> CURRENT = new ThreadLocal<>();
     private static final String NAMELESS = "helenus-request"; // threads made without a name

@@ -3,11 +3,11 @@ package io.helenus.engine.tracing;
 import io.helenus.gossip.Endpoint;
 import org.jspecify.annotations.Nullable;
 
-/// Something that was done for a request.
+/// One event in a request's trace.
 ///
-/// @param source who did it; null for the node itself
+/// @param source the node on which it occurred; null for this node
 /// @param atNanos since the trace began
-/// @param elapsedNanos since the source began to work on it
+/// @param elapsedNanos since the source began to work on the request
 public record TraceEvent(
         @Nullable Endpoint source,
         long atNanos,

@@ -7,16 +7,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// What a node has done for another one, before its answer. Integers are big-endian.
+/// The trace events that a replica sends ahead of its response to a traced request. Integers are big-endian.
 ///
-/// | field    | type   | meaning                                                                     |
-/// |----------|--------|-----------------------------------------------------------------------------|
-/// | took     | i64    | nanoseconds from the question to the answer                                 |
-/// | events   | u16    | how many follow                                                             |
-/// | elapsed  | i64    | of each: nanoseconds since the question                                     |
-/// | activity | u16, n | UTF-8                                                                       |
-/// | thread   | u16, n | UTF-8                                                                       |
-/// | answer   | …      | to the end, as if nobody had traced                                         |
+/// | field    | type   | meaning                                        |
+/// |----------|--------|------------------------------------------------|
+/// | took     | i64    | nanoseconds from the request to the response   |
+/// | events   | u16    | the number of events that follow               |
+/// | elapsed  | i64    | for each event: nanoseconds since the request  |
+/// | activity | u16, n | UTF-8                                          |
+/// | thread   | u16, n | UTF-8                                          |
+/// | response | …      | to the end; the same as without tracing        |
 public final class TraceEvents {
     private static final int TEXT_BYTES_MAX = 1_000;
     private static final int EVENTS_MAX = 1_000;

@@ -2,7 +2,7 @@ package io.helenus.engine.tracing;
 
 import java.util.random.RandomGenerator;
 
-/// Which of the requests are traced whose clients do not ask for it. Any thread.
+/// Selects the requests that are traced although their clients did not ask for a trace. Any thread.
 public final class TraceSampling {
     private final RandomGenerator random;
 

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// How the bodies of protocol v3 and v4 are compressed; a client chooses in STARTUP. With v5 LZ4 alone is
-/// left, for segments.
+/// The body compression of protocol v3 and v4, which a client chooses in STARTUP. Protocol v5 supports only LZ4, and
+/// applies it to segments.
 enum BodyCompression {
     /// The plain length (int) and an LZ4 block.
     LZ4(Lz4.RATIO_MAX) {

@@ -9,8 +9,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the protocol's notations from a slice of a byte array, and never beyond it: what a client
-/// claims is checked before it is believed. Reused from message to message by its loop.
+/// Reads the protocol's notations from a slice of a byte array. Every length that a client declares is checked against
+/// the slice's bounds. Each event loop reuses one for all messages.
 final class BodyReader {
     private byte[] array = new byte[0];
     private int position;

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// Writes the body of an ERROR: code, text, and what follows for that code.
+/// Writes the body of an ERROR: its code, its message, and the additional fields of that code.
 ///
 /// | code | follows | before |
 /// |---|---|---|
@@ -22,8 +22,8 @@ import java.util.TreeMap;
 /// | ALREADY_EXISTS | keyspace, table | |
 /// | UNPREPARED | the id | |
 ///
-/// Failures are a number in v4 and a map of address to reason in v5. The last column says up to
-/// which version, exclusively, a code is sent as another one that old clients know, as Cassandra does.
+/// Failures are a number in v4 and a map of address to reason in v5. Below the version in the last column, a code is
+/// replaced with one that older clients know, as in Cassandra.
 final class ErrorEncoder {
     private static final String CAS = "CAS";
 

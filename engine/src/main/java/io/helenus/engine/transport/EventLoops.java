@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Event loops that serve several purposes. A loop that serves a client and asks other nodes for it needs
-/// no other thread for that. Any thread.
+/// A group of event loops. Client and internode connections share one, so a loop that serves a client can send requests
+/// to other nodes without a thread switch. Any thread.
 public final class EventLoops implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EventLoops.class);
     private static final long END_MILLIS = 5_000;

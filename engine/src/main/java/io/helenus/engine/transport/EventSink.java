@@ -1,8 +1,8 @@
 package io.helenus.engine.transport;
 
-/// Takes events for registered clients, from any thread, and never waits. Events published by one
-/// thread reach each client in that order, and before the result of a request that is completed
-/// after them: publish a schema change before the DDL's result is given, as Cassandra does.
+/// Publishes events to the clients that have registered for them. Any thread; never blocks. Events published by one
+/// thread reach each client in that order, and before the result of a request that completes after them. So publish a
+/// schema change before completing its DDL statement, as Cassandra does.
 @FunctionalInterface
 public interface EventSink {
     void publish(ServerEvent event);

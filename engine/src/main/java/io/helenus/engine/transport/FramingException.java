@@ -3,7 +3,7 @@ package io.helenus.engine.transport;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 
-/// The byte stream can no longer be cut into messages: the client is told, and the connection ends.
+/// The byte stream can no longer be split into messages. The client gets an error, and the connection is closed.
 final class FramingException extends CqlException {
     private static final long serialVersionUID = 1;
 

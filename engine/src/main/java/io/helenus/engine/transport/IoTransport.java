@@ -19,7 +19,7 @@ import io.netty.channel.uring.IoUringServerSocketChannel;
 import io.netty.channel.uring.IoUringSocketChannel;
 import java.util.List;
 
-/// How an event loop waits for sockets.
+/// The I/O mechanism with which an event loop waits for sockets.
 public enum IoTransport {
     /// The first of epoll, io_uring and NIO that works here. Epoll and io_uring cost the same per
     /// request (0.3 to 0.6 µs with 128 in flight), but with one in flight epoll is the cheaper one,

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
-/// Counters of one loop. The loop alone adds, without a locked instruction; any thread reads.
+/// The counters of one event loop. Only that loop increments them, without a locked instruction; any thread reads.
 final class LoopCounters {
     private final AtomicLong requests = new AtomicLong();
     private final AtomicLongArray errors = new AtomicLongArray(ErrorCode.values().length);

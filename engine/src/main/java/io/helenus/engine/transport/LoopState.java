@@ -19,8 +19,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
-/// What one event loop reuses from message to message. Its loop's thread alone touches it, except
-/// for [#publish] and the counters.
+/// The objects that one event loop reuses for all messages. Confined to that loop, except for [#publish] and the
+/// counters.
 final class LoopState {
     /// Scratch arrays that grew beyond this are not kept.
     private static final int KEPT_BYTES_MAX = 1 << 20;

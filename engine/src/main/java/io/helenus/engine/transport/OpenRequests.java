@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The requests of one loop that are answered later, as a list that costs nothing to speak of: each knows its neighbours.
-/// On the loop.
+/// The deferred requests of one event loop, as an intrusive doubly linked list, which allocates nothing. Confined to
+/// that loop.
 final class OpenRequests {
     private @Nullable Deferred first;
 

@@ -8,9 +8,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundBuffer;
 import org.jspecify.annotations.Nullable;
 
-/// What a connection has to say: gathered in one pooled buffer, written and flushed once at the end
-/// of a read cycle, or earlier when a chunk is full. With v5 many small envelopes share a segment.
-/// Its connection's loop alone uses it. An idle connection holds no buffer.
+/// Buffers a connection's outgoing messages in one pooled buffer, which is written and flushed once at the end of a
+/// read cycle, or earlier when a chunk is full. With v5, many small envelopes share a segment. Confined to the
+/// connection's loop. An idle connection holds no buffer.
 final class Outbound {
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int FIRST_BYTES = 512;

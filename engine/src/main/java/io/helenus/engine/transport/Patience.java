@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Looks whether something moves: takes a figure, and again after a while, and so on. A figure that has
-/// not grown meanwhile, while it should have, means that patience is over. Of one loop.
+/// Detects a stall: samples a progress counter periodically, and calls back if it has not grown in a period in which
+/// progress was expected. Confined to one event loop.
 final class Patience {
     /// What should grow.
     interface Progress {

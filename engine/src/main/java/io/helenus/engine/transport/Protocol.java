@@ -1,6 +1,6 @@
 package io.helenus.engine.transport;
 
-/// Numbers of the native protocol that more than one class here needs.
+/// The native protocol constants that several classes of this package use.
 final class Protocol {
     static final int V3 = 3;
     static final int V4 = 4;

@@ -7,12 +7,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// The requests that one server holds: those that are not answered, and large ones that are arriving. A
-/// large one gets room for all of it before the rest is read, as half received ones could wait for each
-/// other for ever; its connection waits for that, in order. Any thread; none waits for another.
+/// Bounds the memory of one server's requests: those in flight, and large ones that are still arriving. A large request
+/// reserves its full length before the rest is read, because partially received requests could otherwise deadlock.
+/// Connections wait for their reservations in FIFO order. Any thread; lock-free.
 ///
-/// One connection at a time gets in without room. So one always goes on, however many clients have begun
-/// a request and do not send the rest, and the budget is exceeded by one request at most.
+/// One connection at a time is admitted beyond the budget. So one always makes progress, however many clients stall in
+/// the middle of a request, and the budget is exceeded by at most one request.
 final class RequestMemory {
     private record Waiting(Connection client, long length) {}
 

@@ -5,19 +5,18 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The results that one server is making, or has made and no socket has taken yet: those that grow beyond
-/// [io.helenus.engine.query.Recipient#FREE_BYTES], those on their way from another thread to a loop, and
-/// large ones that wait in a connection. Any thread.
+/// Bounds the memory of one server's results, from when they are built until they are written to a socket. It counts
+/// those that grow beyond [io.helenus.engine.query.Recipient#FREE_BYTES], those that another thread is passing to a
+/// loop, and large ones that are queued in a connection. Any thread.
 ///
-/// **Pages** end where there is no more memory, as the protocol permits. With nothing left at all, requests
-/// that run off the loops wait until sockets have taken something, or their clients were cut off.
+/// **Pages** end early when memory runs out, as the protocol permits. If none is left, requests that run off the loops
+/// wait until sockets have drained or their clients have been disconnected.
 ///
-/// **Answers without pages** cannot end, and several that are half made and wait for each other would wait
-/// for ever. So none waits while it has something: it gives back what it had, waits for twice as much, and
-/// is made anew.
+/// **Unpaged results** cannot end early, and several partial ones could deadlock. So none waits while it holds memory:
+/// it releases what it has, waits for twice that amount, and is built again.
 ///
-/// **Shares.** A client may have half of the memory, but never more than twice of what it leaves. So each
-/// further one finds some, however little the others read.
+/// **Shares.** A client may hold half of the memory, but never more than twice what remains free. So each further
+/// client gets some, however slowly the others read.
 final class ResultMemory {
     /// However little is left, a page may have this; and what waits in a connection and is no larger is
     /// not counted.

@@ -2,8 +2,8 @@ package io.helenus.engine.transport;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What one client has of a server's [ResultMemory]: results that are being made for it, that are on their
-/// way to its loop, and that its socket has not taken. Any thread.
+/// One client's share of a server's [ResultMemory]: its results that are being built, passed to its loop, or waiting
+/// for its socket. Any thread.
 final class ResultShare {
     private final ResultMemory memory;
     private final AtomicLong bytes = new AtomicLong();

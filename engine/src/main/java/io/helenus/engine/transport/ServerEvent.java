@@ -3,7 +3,7 @@ package io.helenus.engine.transport;
 import java.net.InetSocketAddress;
 import java.util.List;
 
-/// What clients may register for. Names are those of the protocol.
+/// An event that clients may register for. The names are those of the protocol.
 public sealed interface ServerEvent {
 
     enum Type {

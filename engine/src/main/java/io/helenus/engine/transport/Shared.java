@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// What the loops of one server share. Everything is immutable or concurrent.
+/// The state that all event loops of one server share. Everything in it is immutable or thread-safe.
 final class Shared {
     final TransportOptions options;
     final RequestHandler handler;

@@ -3,30 +3,29 @@ package io.helenus.engine.transport;
 import io.helenus.engine.budget.RequestBudget;
 import java.util.function.LongSupplier;
 
-/// Limits of the native protocol server. The names in `helenus.yaml` are in brackets.
+/// The limits of the native protocol server, with their names in `helenus.yaml` in parentheses.
 ///
-/// @param transport how sockets are driven; [IoTransport#AUTO] picks what was measured to be cheapest
+/// @param transport the I/O mechanism; [IoTransport#AUTO] picks the one that was measured to be cheapest
 /// @param loops event loops; each is one thread
-/// @param frameBytesMax largest request in bytes, header included; a larger one is refused and skipped
+/// @param frameBytesMax the largest request, header included; a larger one is refused and skipped
 ///     (`native_transport_max_frame_size`, 16 MiB as in Cassandra 5.0)
-/// @param connectionsMax connections at a time, more are closed at once; 0 is no limit
+/// @param connectionsMax concurrent connections; further ones are closed at once; 0 for no limit
 ///     (`native_transport_max_concurrent_connections`)
-/// @param streamsPerConnectionMax requests of one connection that may be unanswered at a time
-/// @param inFlightBytesPerConnectionMax bytes of a connection's unanswered requests above which it is
-///     not read from (one request always fits)
-/// @param inFlightBytesMax the same over all connections; a request of more than 64 KiB is read only when
-///     all of it fits, or when it is the only one that does not
-/// @param outboundHighBytes unsent bytes of a connection above which it is no longer read from
-/// @param outboundLowBytes unsent bytes at which reading goes on
-/// @param outboundBytesMax unsent bytes at which a client that only listens to events is cut off
-/// @param stalledMillisMax after so long a client is cut off that takes none of its answers, or has not
-///     said anything since it connected; 0 is never (`native_transport_stalled_timeout`)
-/// @param idleMillisMax after so long, or twice that, a client is cut off that asks for nothing; 0 is never
+/// @param streamsPerConnectionMax requests in flight on one connection
+/// @param inFlightBytesPerConnectionMax bytes of a connection's requests in flight above which reading pauses (one
+///     request always fits)
+/// @param inFlightBytesMax the same for all connections together; a request of more than 64 KiB is read only when all
+///     of it fits, or when it is the only one that does not
+/// @param outboundHighBytes unsent bytes of a connection above which reading pauses
+/// @param outboundLowBytes unsent bytes at which reading resumes
+/// @param outboundBytesMax unsent bytes at which a client that only listens to events is disconnected
+/// @param stalledMillisMax after which a client is disconnected if it reads no responses, or has sent nothing since it
+///     connected; 0 for never (`native_transport_stalled_timeout`)
+/// @param idleMillisMax a client that sends no requests is disconnected after one to two times this; 0 for never
 ///     (`native_transport_idle_timeout`)
-/// @param nodelay sends small packets at once
-/// @param resultBytesMax bytes of results that are being made, or were and no socket has taken them yet,
-///     above which no more are made; one client has at most half
-///     (`native_transport_max_result_data_in_flight`)
+/// @param nodelay whether to set `TCP_NODELAY`
+/// @param resultBytesMax bytes of results that are being built or wait for a socket, above which no more are built; one
+///     client holds at most half (`native_transport_max_result_data_in_flight`)
 /// @param budgetBytesMax memory that requests use while they execute, on all ports (`request_memory_budget`)
 /// @param requestBytesMax the same for one request (`max_request_memory`)
 public record TransportOptions(

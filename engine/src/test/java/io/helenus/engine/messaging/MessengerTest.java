@@ -130,7 +130,7 @@ final class MessengerTest {
         time.pass(PendingRequests.TICK_NANOS + 1);
         assertThat(heard)
                 .containsExactly(
-                        "10.0.0.2:7000 TIMEOUT 0 10.0.0.2:7000 did not answer GOSSIP in time");
+                        "10.0.0.2:7000 TIMEOUT 0 10.0.0.2:7000 did not respond to GOSSIP in time");
         answer(OTHER, request, Kind.RESPONSE, bytes("late"));
         assertThat(heard).hasSize(2).contains("done");
         assertThat(messenger.timedOutCount()).isEqualTo(1);

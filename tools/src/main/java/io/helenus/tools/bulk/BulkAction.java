@@ -12,7 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/// One command of `helenus bulk`: can be interrupted, and tidies up then.
+/// One command of `helenus bulk`. It cleans up when it is interrupted.
 abstract class BulkAction implements Callable<Integer> {
     @ParentCommand
     private BulkTool tool = new BulkTool(InputStream.nullInputStream(), Interruption.none());

@@ -2,7 +2,7 @@ package io.helenus.tools.bulk;
 
 import io.helenus.shell.format.ControlCharacters;
 
-/// The work failed, for a reason that the message tells people.
+/// A bulk command failed. The message is for the user.
 final class BulkFailure extends Exception {
     private static final long serialVersionUID = 1;
 

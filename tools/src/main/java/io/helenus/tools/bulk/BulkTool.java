@@ -140,7 +140,7 @@ public final class BulkTool implements Runnable {
         return switch (failure) {
             case NoSuchFileException _ -> "there is no such file or directory";
             case AccessDeniedException _ -> "permission denied";
-            case NotDirectoryException _ -> "it is no directory";
+            case NotDirectoryException _ -> "it is not a directory";
             case FileAlreadyExistsException _ -> "it exists already";
             case DirectoryNotEmptyException _ -> "it is not empty";
             default -> failure.getClass().getSimpleName();

@@ -4,7 +4,7 @@ import java.util.Locale;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Bytes as people write them: `512m`, `2g`, `1048576`, `100MiB`.
+/// Parses a size in bytes, such as `512m`, `2g`, `1048576` or `100MiB`.
 public final class ByteSize implements ITypeConverter<Long> {
     private static final String UNITS = "kmgt";
     private static final int BITS = 10;

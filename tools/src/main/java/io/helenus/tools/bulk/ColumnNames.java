@@ -8,8 +8,8 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.OverwrittenOptionException;
 
-/// Names with commas between them, of which the first may be `-`: a word that begins so would be taken for
-/// an option.
+/// Parses a comma-separated list of column names. The first may be `-`, which the default parser would mistake for an
+/// option.
 final class ColumnNames implements IParameterConsumer {
     @Override
     public void consumeParameters(Stack<String> arguments, ArgSpec option, CommandSpec command) {

@@ -3,7 +3,7 @@ package io.helenus.tools.bulk;
 import io.helenus.tools.bulk.InputOptions.Usage;
 import picocli.CommandLine.Option;
 
-/// The options of CSV that is read as well as of CSV that is written.
+/// The CSV options that input and output share.
 final class CsvOptions {
     static final String DELIMITER = "--delimiter";
     static final String NULL = "--null";

@@ -10,11 +10,11 @@ import java.io.StringReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds out of the head of a file how its CSV is written. What is usual stays if nothing else fits better.
+/// Detects the CSV dialect from the start of a file. It keeps the default unless another dialect fits better.
 /// Immutable.
 ///
-/// @param names of the columns if the first record is expected to have them, else null
-/// @param fields how many there are if it has none
+/// @param names the column names if the first record is expected to be a header; otherwise null
+/// @param fields the expected number of fields if there is no header
 record DialectGuess(@Nullable List<String> names, int fields) {
     private static final char[] DELIMITERS = {';', '\t', '|'};
     private static final char BACKSLASH = '\\';

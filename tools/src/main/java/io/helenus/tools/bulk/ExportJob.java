@@ -38,10 +38,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads a table through the Java driver, a range of tokens after the other on several threads. Each
-/// range becomes a file of its own beside the output; when all are there, they become the output, in
-/// the order of tokens: one file, or a directory of files of a size. Ranges that an interrupted export
-/// has finished are not read again.
+/// Exports a table through the Java driver, by token range on several threads. Each range is written to a part file
+/// beside the output. When all are complete, they are joined in token order into one file, or into a directory of files
+/// of a given size. A resumed export does not read finished ranges again.
 final class ExportJob {
     private static final int RANGES = 64;
     private static final int BUFFER_BYTES = 64 << 10;

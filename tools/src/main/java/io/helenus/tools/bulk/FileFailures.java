@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 
-/// What is said of files that cannot be read or written.
+/// Builds the error messages for files that cannot be read or written.
 final class FileFailures {
     private FileFailures() {}
 

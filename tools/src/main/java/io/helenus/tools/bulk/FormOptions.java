@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/// The options that say how values are written where the first records do not, or where they mislead.
+/// The options that set the format of values where detection from the first records fails or is wrong.
 final class FormOptions {
     @Option(
             names = "--decimal",

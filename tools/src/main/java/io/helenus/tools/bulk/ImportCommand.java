@@ -18,7 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// `helenus bulk import`: write and load in one.
+/// `helenus bulk import`: `write` followed by `load`.
 @Command(
         name = "import",
         description =

@@ -14,12 +14,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 
-/// How the columns of an input are written: what options say, or else what its first records show. Decided
-/// once, before anything is read for good. Immutable.
+/// The value format of each input column, from the options or else detected from the first records. It is determined
+/// once, before the conversion starts. Immutable.
 ///
-/// @param columns one for each of the plan
-/// @param inComma names of columns whose numbers have a decimal comma
-/// @param inBase64 names of columns whose blobs are in Base64
+/// @param columns one for each column of the plan
+/// @param inComma the names of the columns whose numbers have a decimal comma
+/// @param inBase64 the names of the columns whose blobs are in Base64
 record InputForms(List<ColumnForms> columns, List<String> inComma, List<String> inBase64) {
     static InputForms of(
             List<RawRow> head, RowPlan plan, FormOptions options, RowMapper.Options mapping) {

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// The options that say what is read and how.
+/// The options that select the input files and their format.
 final class InputOptions {
     private static final long FIELD_CHARS_DEFAULT = 4 << 20;
 

@@ -7,8 +7,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 
-/// Standard input that lets go of a thread that is interrupted: `System.in` would keep it until somebody
-/// types a line. One thread.
+/// Standard input whose reads can be interrupted; `System.in` would block until a line is entered. One thread.
 public final class InterruptibleInput extends InputStream {
     private final FileChannel channel;
     private final ByteBuffer one = ByteBuffer.allocate(1);

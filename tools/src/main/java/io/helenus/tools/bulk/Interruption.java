@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Ctrl-C and SIGTERM interrupt the thread that works, and wait until it has tidied up and said so. The
-/// process then ends as one that the signal has ended: with 130 or 143.
+/// On Ctrl-C or SIGTERM, interrupts the working thread and waits until it has cleaned up and reported. The process then
+/// exits with the signal's status, 130 or 143.
 public final class Interruption implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 10;
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The options that say which node is meant, and how patient one is with it.
+/// The options for the contact node, the login and the retries.
 final class NodeOptions {
     @Option(
             names = "--host",

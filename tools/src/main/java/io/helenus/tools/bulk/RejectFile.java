@@ -11,9 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Where records go that are no rows: each after a line that begins with `#` and says where it stood
-/// and what is wrong with it. Read again with `--comment #`, the file is an input. It is made when the
-/// first record comes. Any thread.
+/// The file of rejected records. Each follows a line that begins with `#` and gives its position and the error, so the
+/// file is a valid input with `--comment #`. It is created at the first rejection. Any thread.
 final class RejectFile implements AutoCloseable {
     private final Path path;
     private final Charset charset;

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Writes rows as CSV or JSON lines, so that `write` reads them as they were. Immutable.
+/// Writes rows as CSV or JSON lines that `write` reads back without loss. Immutable.
 final class RowFormat implements ExportFormat {
     private static final int ROW_CHARS = 256;
 
@@ -125,7 +125,7 @@ final class RowFormat implements ExportFormat {
             values.field(column.type(), value, 0, value.length, out);
             if (!isText && isNullMarker(start, out)) {
                 throw new BulkFailure(
-                        "column %s has the value %s, which is what null is written as (--null)"
+                        "column %s has the value %s, which is also the null marker (--null)"
                                 .formatted(column.name(), dialect.nullMarker()));
             }
             endField(start, isText, out);

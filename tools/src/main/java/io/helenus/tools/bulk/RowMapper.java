@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Makes the values of a statement of a record. Reused; one thread.
+/// Converts a record to the bound values of a statement. Reused; one thread.
 final class RowMapper implements ValueReader.Fields {
     private static final int MISSING = Integer.MIN_VALUE;
     private static final int PASSED_OVER_MAX = 100; // names that are remembered
@@ -214,7 +214,7 @@ final class RowMapper implements ValueReader.Fields {
             return null;
         }
         if (lengths[index] != MISSING) {
-            throw new BadRowException("column %s is there twice".formatted(name));
+            throw new BadRowException("column %s appears twice".formatted(name));
         }
         begun = bytes.length();
         expectColumn(index);

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Which column each field is of, and the statement that writes them. Immutable.
+/// Maps input fields to columns, and holds the statement that writes them. Immutable.
 final class RowPlan {
     private static final String PASSED_OVER = "-";
 
@@ -107,7 +107,7 @@ final class RowPlan {
                                 .formatted(i + 1, name, table, names(table)));
             }
             if (!seen.add(column.name())) {
-                throw new BulkFailure("column %s is there twice".formatted(column.name()));
+                throw new BulkFailure("column %s appears twice".formatted(column.name()));
             }
             fields[i] = columns.size();
             columns.add(column);

@@ -8,8 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Cuts rows into files of about equal size, at the ends of rows; each begins with the header. One
-/// thread.
+/// Splits the output into files of about equal size, at row boundaries; each begins with the header. One thread.
 final class SplitFiles implements AutoCloseable {
     private static final int BUFFER_BYTES = 64 << 10;
 

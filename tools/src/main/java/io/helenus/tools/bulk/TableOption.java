@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// A table, by its names as they are stored. On a command line it is written as in CQL: names without
-/// double quotes are in lower case, whatever they look like.
+/// A table's keyspace and name, as they are stored. The command line uses CQL syntax: names without double quotes are
+/// converted to lower case.
 public record TableOption(String keyspace, String name) {
     private static final Pattern FORM =
             Pattern.compile(

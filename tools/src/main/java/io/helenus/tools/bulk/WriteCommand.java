@@ -71,7 +71,8 @@ final class WriteCommand extends BulkAction {
         }
         Path rejects = options.rejects(output);
         if (Files.exists(rejects) && Files.isSameFile(rejects, schema)) {
-            throw usage("--rejects %s is the schema, and would be written over".formatted(rejects));
+            throw usage(
+                    "--rejects %s is the schema file, and would be overwritten".formatted(rejects));
         }
         BulkSchema definitions;
         TableSchema target;

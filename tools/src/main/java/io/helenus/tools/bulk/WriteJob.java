@@ -28,7 +28,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/// From files of rows to a directory of SSTables: what `write` does, and `import` to begin with.
+/// Converts input files to a directory of SSTables: all of `write`, and the first step of `import`.
 final class WriteJob {
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -143,7 +143,7 @@ final class WriteJob {
         Path parent = rejects.toAbsolutePath().getParent();
         boolean isNowhere = parent != null && options.hasRejects() && !Files.isDirectory(parent);
         if (isNowhere || Files.isDirectory(rejects)) {
-            throw usage.wrong("--rejects %s: no file can be made there".formatted(rejects));
+            throw usage.wrong("--rejects %s: cannot create a file there".formatted(rejects));
         }
         for (String name : input.inputs()) {
             boolean isSame =
@@ -152,7 +152,7 @@ final class WriteJob {
                             && Files.isSameFile(rejects, Path.of(name));
             if (isSame) {
                 throw usage.wrong(
-                        "%s is an input, and would be written over: --rejects names another file"
+                        "%s is an input, and would be overwritten: choose another file with --rejects"
                                 .formatted(name));
             }
         }

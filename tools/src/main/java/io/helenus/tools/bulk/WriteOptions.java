@@ -80,7 +80,7 @@ final class WriteOptions {
         long heap = Runtime.getRuntime().maxMemory();
         if (sortingBytes() > heap * HEAP_SHARE) {
             throw usage.wrong(
-                    "--memory is %s, and the JVM was given %s by other options than that"
+                    "--memory is %s, but other JVM options limit the heap to %s"
                             .formatted(ByteSize.text(memory), ByteSize.text(heap)));
         }
         if (fileSize < 1 << 20) {

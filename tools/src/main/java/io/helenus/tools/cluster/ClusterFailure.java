@@ -1,6 +1,6 @@
 package io.helenus.tools.cluster;
 
-/// The work could not be done. The message is for people and names what stands in the way.
+/// A cluster command failed. The message is for the user and names the cause.
 public final class ClusterFailure extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/// What `cluster.json` says. Immutable; every change is written at once, whole.
+/// The content of `cluster.json`. Immutable; each change rewrites the whole file at once.
 ///
-/// @param seeds addresses that all nodes are told
+/// @param seeds the seed addresses of all nodes
 /// @param settings `name=value`, for all nodes
 record ClusterFile(List<LocalNode> nodes, List<String> seeds, List<String> settings) {
     private static final String NAME = "cluster.json";

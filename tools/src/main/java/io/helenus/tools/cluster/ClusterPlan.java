@@ -9,8 +9,8 @@ import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// Which nodes a cluster is to have, and where: addresses in the order of the data centres, racks round
-/// robin in each.
+/// The planned nodes of a cluster. Addresses are assigned in the order of the data centres, and racks round-robin
+/// within each.
 ///
 /// @param nodes without processes, in the order of their addresses
 public record ClusterPlan(List<LocalNode> nodes) {
@@ -69,7 +69,7 @@ public record ClusterPlan(List<LocalNode> nodes) {
             }
             if (counts.putIfAbsent(matcher.group(1), count) != null) {
                 throw new IllegalArgumentException(
-                        "--nodes is '%s': data centre '%s' is there twice"
+                        "--nodes is '%s': data centre '%s' appears twice"
                                 .formatted(text, matcher.group(1)));
             }
         }
@@ -85,7 +85,7 @@ public record ClusterPlan(List<LocalNode> nodes) {
             }
         }
         throw new IllegalArgumentException(
-                "--first-address is '%s', must be an address of this machine alone, such as %s"
+                "--first-address is '%s', must be a loopback address, such as %s"
                         .formatted(address, FIRST_ADDRESS));
     }
 

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/// What the nodes say of themselves and of each other, over their administration ports.
+/// Queries the nodes' admin ports for their own state and their view of each other.
 final class ClusterWatch {
     /// A node as another one sees it.
     ///

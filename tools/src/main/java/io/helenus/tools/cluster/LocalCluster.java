@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The cluster in one directory. Each call is one command; what it did is printed.
+/// The local cluster in one directory. Each call runs one command and prints its result.
 public final class LocalCluster {
     /// How long nodes have to end by themselves.
     private static final long END_SECONDS = 30;
@@ -123,7 +123,7 @@ public final class LocalCluster {
                         .toList();
         if (!running.isEmpty()) {
             throw new ClusterFailure(
-                    "A cluster runs in %s already: %s (helenus cluster stop ends it)"
+                    "A cluster is already running in %s: %s (helenus cluster stop ends it)"
                             .formatted(directory, String.join(", ", running)));
         }
         if (plan != null && !plan.samePlaces(found.nodes())) {
@@ -255,7 +255,7 @@ public final class LocalCluster {
                     processes.kill(node);
                     if (!processes.awaitEnd(node, END_SECONDS)) {
                         throw new ClusterFailure(
-                                "%s (pid %d) is still there %d s after SIGKILL"
+                                "%s (pid %d) is still running %d s after SIGKILL"
                                         .formatted(address, node.pid(), END_SECONDS));
                     }
                     file.with(node.stopped()).write(directory);
@@ -341,7 +341,7 @@ public final class LocalCluster {
                             .formatted(node.address(), node.pid(), END_SECONDS, starter.log(node)));
             if (!processes.awaitEnd(node, END_SECONDS)) {
                 throw new ClusterFailure(
-                        "%s (pid %d) is still there %d s after SIGKILL"
+                        "%s (pid %d) is still running %d s after SIGKILL"
                                 .formatted(node.address(), node.pid(), END_SECONDS));
             }
         }

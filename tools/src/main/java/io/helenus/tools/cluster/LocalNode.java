@@ -3,7 +3,7 @@ package io.helenus.tools.cluster;
 /// A node of a local cluster.
 ///
 /// @param pid of its process; 0 if it was stopped
-/// @param started when that process began, in the system's own measure; see [NodeProcesses]
+/// @param started the start time of that process, in the system's own unit; see [NodeProcesses]
 record LocalNode(String address, String dataCenter, String rack, long pid, long started) {
 
     static LocalNode stopped(String address, String dataCenter, String rack) {

@@ -15,11 +15,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// Processes of nodes: starts them, looks at them, signals them.
+/// Starts, inspects and signals the processes of nodes.
 ///
-/// On Linux a process is looked up in `/proc`: its start is counted in ticks since the boot, which never
-/// change, and one that has ended but that nobody has waited for counts as ended. Elsewhere its start
-/// is in milliseconds since 1970.
+/// On Linux a process is looked up in `/proc`: its start time is in clock ticks since boot, which never changes, and a
+/// zombie counts as exited. Elsewhere the start time is in milliseconds since 1970.
 final class NodeProcesses {
     private static final Path PROC = Path.of("/proc");
     private static final int STATE_FIELD = 0; // of those after the name

@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/// Starts the processes of nodes and waits until the nodes are up. Few start at a time, as each keeps a
-/// processor busy meanwhile; but all seeds do, as the first of them waits for the others.
+/// Starts the processes of nodes and waits until the nodes are up. Only a few start at a time, because each keeps a
+/// processor busy. All seeds start together, because the first waits for the others.
 final class NodeStarter {
     private static final long UP_SECONDS = 120;
     private static final long AGREEMENT_SECONDS = 60;

@@ -1,6 +1,6 @@
 package io.helenus.tools.copy;
 
-/// Why a COPY does not begin, or ends: one line for the user.
+/// A COPY could not start, or was aborted. The message is one line for the user.
 final class CopyFailure extends Exception {
     private static final long serialVersionUID = 1;
 

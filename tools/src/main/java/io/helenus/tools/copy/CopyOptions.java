@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// The options of COPY by their names in lower case, checked and with the defaults of `cqlsh`. Those that
-/// are about its processes are taken too: [#threads] and [#chunkRows] are what becomes of them.
+/// The validated options of COPY, by lower-case name, with the defaults of `cqlsh`. The options for its worker
+/// processes are accepted too, and map to [#threads] and [#chunkRows].
 final class CopyOptions {
     private static final int PROCESSES_MAX = 16;
     private static final int ROWS_PER_TIMEOUT = 1000;
@@ -282,7 +282,7 @@ final class CopyOptions {
         try {
             return name.equals("utf8") ? StandardCharsets.UTF_8 : Charset.forName(name);
         } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
-            throw wrong(CopyOption.ENCODING, name, "an encoding that is known");
+            throw wrong(CopyOption.ENCODING, name, "a known encoding");
         }
     }
 

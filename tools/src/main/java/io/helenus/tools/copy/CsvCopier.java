@@ -9,7 +9,7 @@ import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// The service that the shell finds for COPY.
+/// The implementation of COPY, which the shell loads as a service.
 public final class CsvCopier implements TableCopier {
     @Override
     public void copy(CopyRequest request, CopyConsole console) throws InterruptedException {

@@ -23,8 +23,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// COPY TO. Asks for the first page of the table, and guesses from its last token how large the table is. A
-/// small one is read on; one that is larger is read in ranges of tokens by several threads.
+/// COPY TO. Reads the table's first page, and estimates the table's size from the last token in it. A small table is
+/// read sequentially; a larger one is read by token range on several threads.
 final class ExportTask {
     private static final int PAGES_PER_RANGE = 4;
     private static final int RANGES_MAX = 1 << 16;

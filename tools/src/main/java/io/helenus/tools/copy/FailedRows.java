@@ -14,8 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Reports the records that could not be imported, and keeps them in the file of ERRFILE as they stood. Any
-/// thread.
+/// Reports the records that could not be imported, and writes them unchanged to ERRFILE. Any thread.
 final class FailedRows implements AutoCloseable {
     private static final DateTimeFormatter ENDING =
             DateTimeFormatter.ofPattern("'.'uuuuMMdd_HHmmss", Locale.ROOT);

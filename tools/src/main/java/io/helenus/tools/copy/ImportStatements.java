@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// The statements that rows become: INSERT, another one for a partition that has static columns and no row,
-/// or an UPDATE that adds to counters. Any thread.
+/// The statements that write imported rows: an INSERT, another for a partition with only static columns, or an UPDATE
+/// that increments counters. Any thread.
 final class ImportStatements {
     private final List<CopyColumn> columns;
     private final boolean[] skipped;

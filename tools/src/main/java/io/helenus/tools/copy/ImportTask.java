@@ -25,8 +25,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// COPY FROM. The shell's thread cuts the input into chunks of records; workers make statements of them and
-/// send batches, as many at a time as [InFlight] allows. The driver's thread notes what became of each.
+/// COPY FROM. The shell's thread splits the input into chunks of records. Workers convert them to statements and send
+/// batches, as many at a time as [InFlight] allows. The driver's thread records the outcome of each.
 final class ImportTask {
     private static final List<RawRow> END = List.of(); // no other chunk is empty
     private static final int CHUNK_CHARS_MAX = 1 << 18;

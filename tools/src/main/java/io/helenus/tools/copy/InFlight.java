@@ -5,8 +5,8 @@ import java.util.Collection;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// Counts requests that are not answered yet, and keeps what is to be sent again: after a pause for all, as
-/// what fails one of them mostly fails the others. Any thread.
+/// Limits the requests in flight, and queues those that must be retried. A retry pauses all requests, because what
+/// fails one usually fails the others too. Any thread.
 final class InFlight<T> {
     private static final long BYTES_MAX = 16 << 20;
 

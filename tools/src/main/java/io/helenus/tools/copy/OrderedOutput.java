@@ -11,9 +11,8 @@ import java.util.Map;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// Puts the rows of several ranges, which are read at the same time, one range after the other into one
-/// file, or into files of so many rows each. What comes too early is kept, up to a limit; then whoever
-/// brings it waits. Any thread.
+/// Writes the rows of concurrently read token ranges in range order, to one file or to files with a fixed number of
+/// rows. Rows that arrive early are buffered up to a limit, at which their reader blocks. Any thread.
 final class OrderedOutput implements AutoCloseable {
     private static final long KEPT_CHARS_MAX = 16 << 20;
 

@@ -8,7 +8,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Counts rows and says from time to time how many there are, also to the file of RATEFILE. Any thread.
+/// Counts rows, and periodically reports the progress on the console and in RATEFILE. Any thread.
 final class RateMeter {
     private static final double NANOS_PER_SECOND = 1e9;
 

@@ -21,8 +21,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The records of all files of a COPY FROM, or of standard input, without headers and what SKIPROWS and
-/// MAXROWS leave out. One thread.
+/// The records of all files of a COPY FROM, or of standard input, without the headers and the records that SKIPROWS and
+/// MAXROWS exclude. One thread.
 final class RecordSource implements AutoCloseable {
     private static final int FIELD_CHARS_MAX = 16 << 20;
     private static final int RECORD_CHARS_MAX = 32 << 20;
@@ -147,7 +147,7 @@ final class RecordSource implements AutoCloseable {
                                                 && !names.get(i).equals(columns.get(i)));
         if (isMisplaced && (isDefaultOrder || names.containsAll(columns))) {
             throw new IOException(
-                    "the header has the columns in another order; say it in the command, as in COPY table (%s)"
+                    "the header has the columns in another order; list them in the command, as in COPY table (%s)"
                             .formatted(String.join(", ", names)));
         }
     }

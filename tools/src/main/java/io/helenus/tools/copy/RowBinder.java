@@ -15,7 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Makes a statement of a record. One thread.
+/// Converts a record to a statement. One thread.
 final class RowBinder {
     private static final int SHOWN_CHARS_MAX = 100;
     private static final ByteBuffer ZERO = ByteBuffer.allocate(Long.BYTES).asReadOnlyBuffer();

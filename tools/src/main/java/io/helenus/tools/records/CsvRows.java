@@ -8,25 +8,23 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads CSV: RFC 4180 with any delimiter and quote, with lines that end in LF, CR LF or CR, and
-/// quotes within quotes either doubled or escaped. One thread.
+/// Reads CSV: RFC 4180 with any delimiter and quote character, lines that end in LF, CR LF or CR, and inner quotes
+/// either doubled or escaped. One thread.
 ///
-/// Passed over are empty lines, those of nothing but delimiters and spaces, which spreadsheets write after the
-/// last row and people between rows, and a first line such as `sep=;`, which tells Excel the delimiter.
+/// It skips empty lines; lines of only delimiters and spaces, which spreadsheets write after the last row and people
+/// between rows; and a first line such as `sep=;`, which gives Excel the delimiter.
 ///
-/// A quote that is never closed would make one field of the rest of the file. A record whose quote is
-/// not closed within a number of characters, or before the end, or is followed by text in a later line,
-/// ends with the line in which the quote opened; it is none, and the next line begins another.
+/// An unclosed quote would turn the rest of the file into one field. So a record is malformed if its quote is not
+/// closed within a limit of characters or before the end of the input, or is followed by text in a later line. Such a
+/// record ends with the line in which the quote opened, and the next line starts a new one.
 ///
-/// With [Escaping#DETECTED] each field shows whether it has the backslash escapes of `cqlsh`. Its
-/// backslashes are ordinary characters if its first inner quote is not escaped, as in `"[""\n""]"`, or if
-/// one of them precedes a character that needs no escape and none escapes a quote or separator, as in
-/// `C:\temp`. A field that cannot be anything but escaped may have text after its closing quote, which
-/// Python's `csv` module appends to it.
+/// With [Escaping#DETECTED], the backslash escapes of `cqlsh` are detected for each field. Its backslashes are ordinary
+/// characters if its first inner quote is not escaped, as in `"[""\n""]"`, or if one of them precedes a character that
+/// needs no escape and none escapes a quote or separator, as in `C:\temp`. A field that is certainly escaped may have
+/// text after its closing quote, which Python's `csv` module appends to it.
 ///
-/// Not a library's: fastcsv, the best of them, knows no escape character, which the files of Cassandra's
-/// COPY have, ends at the first malformed record, which is to be rejected and passed by, and does not give
-/// back a record as it stood there.
+/// No library is used. FastCSV, the best candidate, has no escape character, which the files of Cassandra's COPY need;
+/// it stops at the first malformed record instead of skipping it; and it does not return a record's original text.
 public final class CsvRows implements Rows {
     private static final int BUFFER_CHARS = 64 << 10;
     private static final int END = -1;

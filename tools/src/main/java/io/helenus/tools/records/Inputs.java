@@ -19,7 +19,7 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.zip.GZIPInputStream;
 
-/// Opens files of text, and counts the bytes that are read of them.
+/// Opens text files, and counts the bytes read from them.
 public final class Inputs {
     /// The name that means standard input.
     public static final String STANDARD = "-";

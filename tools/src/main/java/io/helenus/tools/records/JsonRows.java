@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.Reader;
 import org.jspecify.annotations.Nullable;
 
-/// Reads JSON objects: one on each line, or as the elements of one array. Only finds where they begin
-/// and end. One thread.
+/// Splits the input into JSON objects, given one per line or as the elements of one array. It only finds their
+/// boundaries. One thread.
 public final class JsonRows implements Rows {
     private static final int BUFFER_CHARS = 64 << 10;
     private static final int END = -1;
@@ -123,7 +123,7 @@ public final class JsonRows implements Rows {
         }
         if (c != '{') {
             throw new IOException(
-                    "%s:%d: an array of objects is expected, here is '%c'"
+                    "%s:%d: expected an array of objects, found '%c'"
                             .formatted(file, line, (char) c));
         }
         long first = line;
@@ -165,7 +165,8 @@ public final class JsonRows implements Rows {
         }
         if (c != END) {
             throw new IOException(
-                    "%s:%d: the array has ended, and here is '%c'".formatted(file, line, (char) c));
+                    "%s:%d: unexpected '%c' after the end of the array"
+                            .formatted(file, line, (char) c));
         }
     }
 

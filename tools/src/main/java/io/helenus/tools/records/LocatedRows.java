@@ -3,7 +3,7 @@ package io.helenus.tools.records;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Says of which file, and about where, an input cannot be read on. One thread.
+/// Adds the file name and the approximate line to an input's read errors. One thread.
 public final class LocatedRows implements Rows {
     private final String file;
     private final Rows rows;

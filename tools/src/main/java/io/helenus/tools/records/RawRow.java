@@ -2,7 +2,7 @@ package io.helenus.tools.records;
 
 import org.jspecify.annotations.Nullable;
 
-/// A record as it stood in an input. Not changed by anybody.
+/// A record with its original text from the input. Must not be modified.
 public final class RawRow {
     private static final String[] NO_FIELDS = {};
     private static final boolean[] NO_QUOTES = {};

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/// Records of which the first are looked at before they are read. One thread.
+/// Buffers the first records of an input, so that they can be inspected before they are read. One thread.
 public final class ReplayedRows implements Rows {
     private static final int HEAD_RECORDS = 1000;
     private static final int HEAD_CHARS = 1 << 20;

@@ -3,7 +3,7 @@ package io.helenus.tools.records;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Records of an input, one after another. One thread.
+/// Iterates over the records of an input. One thread.
 public interface Rows extends AutoCloseable {
     /// @return the next record, or null at the end of the input
     /// @throws IOException if the input cannot be read on
@@ -15,7 +15,7 @@ public interface Rows extends AutoCloseable {
     /// What ends the reading at a record that memory is not enough for.
     static IOException tooLong(String file, long line, int charsMax) {
         return new IOException(
-                "%s:%d: a record is longer than %d characters; with more --memory it may be"
+                "%s:%d: a record is longer than %d characters; raise --memory to allow longer records"
                         .formatted(file, line, charsMax));
     }
 

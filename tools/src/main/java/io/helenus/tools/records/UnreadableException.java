@@ -2,7 +2,7 @@ package io.helenus.tools.records;
 
 import java.io.IOException;
 
-/// An input that cannot be read on, whoever reads it: what is wrong with it, not yet where.
+/// The rest of an input cannot be read. The message gives the cause; [LocatedRows] adds the position.
 public final class UnreadableException extends IOException {
     private static final long serialVersionUID = 1;
 

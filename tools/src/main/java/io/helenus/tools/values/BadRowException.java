@@ -1,6 +1,6 @@
 package io.helenus.tools.values;
 
-/// A record that is no row of the table. Carries no stack trace: there may be many.
+/// A record is not a valid row of the table. It has no stack trace, because it may be thrown often.
 public final class BadRowException extends Exception {
     private static final long serialVersionUID = 1;
 

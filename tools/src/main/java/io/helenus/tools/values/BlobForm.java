@@ -3,8 +3,8 @@ package io.helenus.tools.values;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/// How the blobs of a column are written: as in CQL, `0xcafe`, or in Base64, of which `0xca` may be a part
-/// as well. Immutable.
+/// The encoding of a column's blobs: hexadecimal as in CQL (`0xcafe`), or Base64, in which `0xca` is valid too.
+/// Immutable.
 public enum BlobForm {
     /// An option says so; `0x` may be missing.
     HEX_CHOSEN,
@@ -27,7 +27,7 @@ public enum BlobForm {
         return switch (this) {
             case HEX_CHOSEN -> {
                 if (!isHex && !isBareHex(text)) {
-                    throw none(text, "hexadecimals");
+                    throw none(text, "hexadecimal");
                 }
                 yield hex(text);
             }
@@ -49,12 +49,12 @@ public enum BlobForm {
                 }
                 if (isBareHex(text) && isBase64(text)) {
                     throw new BadRowException(
-                            "'%s' may be Base64 or hexadecimals without 0x: --blob base64 or --blob hex says which"
+                            "'%s' may be Base64 or hexadecimal without 0x: specify --blob base64 or --blob hex"
                                     .formatted(shortened(text)));
                 }
                 if (isBase64(text)) {
                     throw BadRowException.endingAll(
-                            "'%s' looks like Base64, and the first records do not: --blob base64 or --blob hex says what the column has"
+                            "'%s' looks like Base64, but the first records do not: specify --blob base64 or --blob hex"
                                     .formatted(shortened(text)));
                 }
                 throw none(text, "0x");
@@ -72,7 +72,9 @@ public enum BlobForm {
                 expected.equals(PREFIX)
                         ? "it must begin with 0x and have two hexadecimal digits a byte"
                                 + (this == CQL ? "" : " (--blob base64 reads Base64)")
-                        : "it must be in " + expected + ", as the others or --blob say";
+                        : "it must be in "
+                                + expected
+                                + ", the encoding that was detected or set with --blob";
         return new BadRowException("'%s' is not a valid blob: %s".formatted(shortened(text), form));
     }
 

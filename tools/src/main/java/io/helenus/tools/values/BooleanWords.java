@@ -3,11 +3,11 @@ package io.helenus.tools.values;
 import java.util.Locale;
 import java.util.Set;
 
-/// The words for true and false. The usual ones mean one thing each, whatever else a column has, so that
-/// there is nothing to decide. Immutable.
+/// The words for true and false. The default words are unambiguous, so they need no detection for each column.
+/// Immutable.
 ///
 /// @param yes in lower case
-/// @param no as well
+/// @param no in lower case
 public record BooleanWords(Set<String> yes, Set<String> no) {
     private static final String TRUE = "true";
     private static final String FALSE = "false";

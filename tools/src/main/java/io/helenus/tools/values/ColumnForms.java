@@ -1,6 +1,6 @@
 package io.helenus.tools.values;
 
-/// How the values of a column are written, where there are several ways. Any thread.
+/// The formats of a column's values, for the types that have several. Any thread.
 public record ColumnForms(NumberSyntax numbers, BlobForm blobs) {
     /// As CQL has them.
     static final ColumnForms CQL = new ColumnForms(NumberForm.STANDARD, BlobForm.CQL);

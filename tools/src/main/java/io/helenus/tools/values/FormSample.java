@@ -3,7 +3,7 @@ package io.helenus.tools.values;
 import io.helenus.tools.values.NumberForm.Evidence;
 import org.jspecify.annotations.Nullable;
 
-/// What the first values of a column show of how they are written. One thread.
+/// Collects evidence of a column's value formats from its first values. One thread.
 public final class FormSample {
     /// So many times as many blobs in hexadecimals make the others wrong ones.
     private static final int HEX_TO_BASE64 = 10;

@@ -4,12 +4,12 @@ import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/// How the numbers of a column are written: with a decimal point, as in CQL, or with a decimal comma. The
-/// other mark may group digits by three, and so may spaces and apostrophes. Any thread.
+/// The format of a column's numbers: with a decimal point, as in CQL, or with a decimal comma. The other mark, spaces
+/// and apostrophes may group digits in threes. Any thread.
 ///
-/// `1,234` has two meanings. It is read if the column has shown its decimal mark, or an option says it;
-/// otherwise its record is rejected. What contradicts a decision after the fact ends the work, if numbers
-/// may have been misread until there.
+/// `1,234` is ambiguous. It is accepted if the column's decimal mark was detected or set by an option; otherwise its
+/// record is rejected. A later value that contradicts the detected mark aborts the job if earlier numbers may have been
+/// misread.
 public final class NumberForm implements NumberSyntax {
     /// Numbers of JSON and CQL without quotes.
     static final NumberForm STANDARD = new NumberForm('.', Evidence.CHOSEN);
@@ -177,7 +177,7 @@ public final class NumberForm implements NumberSyntax {
             throw mixed(text);
         }
         throw new BadRowException(
-                "'%s' has a decimal %s, and the column a %s (--decimal says which it has)"
+                "'%s' has a decimal %s, but the column uses a %s (set it with --decimal)"
                         .formatted(
                                 text,
                                 decimal == '.' ? "comma" : "point",
@@ -186,16 +186,16 @@ public final class NumberForm implements NumberSyntax {
 
     private static BadRowException mixed(String text) {
         return BadRowException.endingAll(
-                "'%s' shows that numbers before it may have been misread: --decimal comma or"
+                "'%s' shows that numbers before it may have been misread: specify --decimal comma or"
                                 .formatted(text)
-                        + " --decimal point says what the column has");
+                        + " --decimal point");
     }
 
     private static BadRowException ambiguous(String text) {
         boolean isComma = text.indexOf(',') >= 0;
         String digits = text.replace(",", "").replace(".", "");
         return new BadRowException(
-                "'%s' may be %s or %s: --decimal %s or --decimal %s says which"
+                "'%s' may be %s or %s: specify --decimal %s or --decimal %s"
                         .formatted(
                                 text,
                                 digits,

@@ -54,7 +54,7 @@ public final class NumberMarks implements NumberSyntax {
     private static void requireOneMeaning(String text) throws BadRowException {
         if (NumberShape.of(text) == NumberShape.EITHER_WITH_POINT) {
             throw new BadRowException(
-                    "the point in '%s' may group digits: DECIMALSEP and THOUSANDSSEP say what it is"
+                    "the point in '%s' may group digits: specify DECIMALSEP and THOUSANDSSEP"
                             .formatted(text));
         }
     }
@@ -74,7 +74,7 @@ public final class NumberMarks implements NumberSyntax {
         }
         if (number.indexOf(',') >= 0) {
             throw new BadRowException(
-                    "'%s' has a comma: DECIMALSEP or THOUSANDSSEP says what it is".formatted(text));
+                    "'%s' has a comma: specify DECIMALSEP or THOUSANDSSEP".formatted(text));
         }
         return number;
     }

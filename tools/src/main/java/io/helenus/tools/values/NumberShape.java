@@ -2,7 +2,7 @@ package io.helenus.tools.values;
 
 import java.util.regex.Pattern;
 
-/// What the marks in a number say of its decimal mark.
+/// Classifies a number by what its points and commas imply about its decimal mark.
 enum NumberShape {
     /// There are none, or it is no number.
     PLAIN,

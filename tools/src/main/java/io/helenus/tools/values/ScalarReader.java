@@ -130,7 +130,7 @@ final class ScalarReader {
             return " (%s)".formatted(dialect.dateAdvice);
         }
         return type == NativeType.BOOLEAN
-                ? " (%s says the words)".formatted(dialect.booleanOption)
+                ? " (set the words with %s)".formatted(dialect.booleanOption)
                 : "";
     }
 

@@ -88,7 +88,7 @@ final class TimeReader {
 
     private BadRowException badTimestamp(String text, String reason) {
         return new BadRowException(
-                "'%s' is not a valid timestamp: %s (%s says how timestamps are written)"
+                "'%s' is not a valid timestamp: %s (set the format with %s)"
                         .formatted(text, reason, dialect.timestampOption));
     }
 

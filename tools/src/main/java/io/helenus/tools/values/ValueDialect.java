@@ -4,11 +4,7 @@ package io.helenus.tools.values;
 /// messages, and COPY keeps three conventions of `cqlsh` (see the package).
 public enum ValueDialect {
     COPY("DATETIMEFORMAT", "EPOCHUNIT", "BOOLSTYLE", "dates are written as in 2024-05-31"),
-    BULK(
-            "--timestamp-format",
-            "--epoch-unit",
-            "--boolean",
-            "--date-format says how dates are written");
+    BULK("--timestamp-format", "--epoch-unit", "--boolean", "set the format with --date-format");
 
     final String timestampOption;
     final String epochOption;

@@ -250,7 +250,8 @@ public final class ValueReader {
         for (boolean more = !in.accept(close); more; more = in.next(close)) {
             if (count == tuple.components().size()) {
                 throw new BadRowException(
-                        "%s has %d components, here are more".formatted(tuple.cqlName(), count));
+                        "%s has %d components, but the value has more"
+                                .formatted(tuple.cqlName(), count));
             }
             boolean _ = sized(tuple.components().get(count++), close, true, out);
         }
@@ -269,7 +270,7 @@ public final class ValueReader {
                 throw new BadRowException("%s has no field %s".formatted(user.cqlName(), name));
             }
             if (values[index] != null) {
-                throw new BadRowException("field %s is there twice".formatted(name));
+                throw new BadRowException("field %s appears twice".formatted(name));
             }
             ByteWriter field = new ByteWriter(32);
             if (value(types.get(index), close, true, field)) {
@@ -302,7 +303,7 @@ public final class ValueReader {
         }
         if (count != vector.dimension()) {
             throw new BadRowException(
-                    "%s has %d elements, here are %d"
+                    "%s has %d elements, but the value has %d"
                             .formatted(vector.cqlName(), vector.dimension(), count));
         }
     }

@@ -399,11 +399,11 @@ class BulkToolTest {
                 new Wrong(2, "--ttl is -1", with(write, "--input", "I", "--ttl", "-1")),
                 new Wrong(
                         2,
-                        "no file can be made there",
+                        "cannot create a file there",
                         with(write, "--input", "I", "--rejects", "/nowhere/rejects")),
                 new Wrong(
                         2,
-                        "is the schema, and would be written over",
+                        "is the schema file, and would be overwritten",
                         with(write, "--input", "I", "--rejects", "S")),
                 new Wrong(
                         2,
@@ -446,7 +446,7 @@ class BulkToolTest {
                         1, "name is missing", with(write, "--input", "I", "--columns", "country")),
                 new Wrong(
                         1,
-                        "is there twice",
+                        "appears twice",
                         with(write, "--input", "I", "--columns", "name,country,name")));
     }
 
@@ -937,7 +937,8 @@ class BulkToolTest {
             path("n.csv")
         };
         assertThat(run(ambiguous)).isEqualTo(1);
-        assertThat(err).contains("column population has the value 50, which is what null is");
+        assertThat(err)
+                .contains("column population has the value 50, which is also the null marker");
         assertThat(run("export", "--table", "ks.none", "--output", path("n"), "--host", client()))
                 .isEqualTo(1);
         assertThat(err).contains("there is no table ks.none");

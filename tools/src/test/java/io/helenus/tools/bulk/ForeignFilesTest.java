@@ -219,12 +219,12 @@ class ForeignFilesTest {
                 new Unclear(
                         "amt,dbl\n1,1.234,\"0,5\"\n",
                         "column amt: '1.234' may be 1234 or 1.234: --decimal"),
-                new Unclear("pic\n1,cafe\n", "column pic: 'cafe' may be Base64 or hexadecimals"),
+                new Unclear("pic\n1,cafe\n", "column pic: 'cafe' may be Base64 or hexadecimal"),
                 new Unclear("big\n1,1.2345678901234568e+18\n", "its last digits were rounded away"),
-                new Unclear("day\n1,13.05.2024\n", "--date-format says how dates are written"),
-                new Unclear("day\n1,2024-05-01 10:00:00\n", "--date-format says how dates"),
+                new Unclear("day\n1,13.05.2024\n", "set the format with --date-format"),
+                new Unclear("day\n1,2024-05-01 10:00:00\n", "set the format with --date-format"),
                 new Unclear("day\n1,45443\n", "'45443' is the number of a day, as spreadsheets"),
-                new Unclear("ok\n1,ja\n", "--boolean says the words"));
+                new Unclear("ok\n1,ja\n", "set the words with --boolean"));
     }
 
     @ParameterizedTest
@@ -248,7 +248,7 @@ class ForeignFilesTest {
                         "column amt: '12,5' shows that numbers before it may have been"),
                 new Unclear(
                         "1,AP8Q",
-                        "column pic: 'AP8Q' looks like Base64, and the first records do"));
+                        "column pic: 'AP8Q' looks like Base64, but the first records do"));
     }
 
     @ParameterizedTest

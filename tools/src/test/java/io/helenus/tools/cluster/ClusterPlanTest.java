@@ -63,7 +63,7 @@ class ClusterPlanTest {
                 "a:-1 | --nodes is 'a:-1': 'a:-1' is not DC:COUNT, such as dc1:3",
                 "a:3, | --nodes is 'a:3,': '' is not DC:COUNT, such as dc1:3",
                 "a b:3 | --nodes is 'a b:3': 'a b:3' is not DC:COUNT, such as dc1:3",
-                "a:3,a:2 | --nodes is 'a:3,a:2': data centre 'a' is there twice",
+                "a:3,a:2 | --nodes is 'a:3,a:2': data centre 'a' appears twice",
                 "a:255 | --nodes has 255 nodes; from 127.0.0.1 on there are addresses for 254",
             })
     void whatIsNoPlanIsSaid(String nodes, String message) {
@@ -78,7 +78,7 @@ class ClusterPlanTest {
         assertThatThrownBy(() -> ClusterPlan.parse("a:1", first))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
-                        "--first-address is '%s', must be an address of this machine alone, such as"
+                        "--first-address is '%s', must be a loopback address, such as"
                                 + " 127.0.0.1",
                         first);
     }

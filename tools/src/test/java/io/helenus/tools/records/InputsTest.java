@@ -93,6 +93,6 @@ class InputsTest {
         assertThat(good.next()).isNull();
         Rows bad = new JsonRows("f", new StringReader("[{\"a\": 1}]\n{\"a\": 2}"), (char) 0, 1000);
         assertThat(bad.next()).isNotNull();
-        assertThatThrownBy(bad::next).hasMessage("f:2: the array has ended, and here is '{'");
+        assertThatThrownBy(bad::next).hasMessage("f:2: unexpected '{' after the end of the array");
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What one timeline has of one table.
+/// The archived data of one table in one timeline.
 final class TableTimeline {
     private final StoredTimeline timeline;
     private final List<ArchiveEvent.OfTable> events;

@@ -3,8 +3,8 @@ package io.helenus.engine.cluster.agreement;
 import io.helenus.engine.cluster.LogEntry;
 import org.jspecify.annotations.Nullable;
 
-/// What a member has promised and accepted for the epoch that is being decided: what is on disk, or
-/// on its way there. [Agreement]'s own.
+/// A member's Paxos acceptor state for the epoch being decided: its promise and its accepted entry, durable or about to
+/// be written. Owned by [Agreement].
 final class Acceptor {
     private @Nullable Ballot promised;
     private @Nullable Vote vote;

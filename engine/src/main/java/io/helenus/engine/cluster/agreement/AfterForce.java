@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// What has to wait until records are on disk: numbers the records, and keeps each action until the last
-/// one before it is forced. Of the thread of its [Agreement].
+/// Defers actions until the records before them are durable. It numbers the records, and runs each action once the last
+/// record that precedes it has been fsynced. Confined to the thread of its [Agreement].
 final class AfterForce {
     /// What waits until the record of this sequence is forced.
     ///

@@ -38,11 +38,10 @@ import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One node's part in agreeing on the log: the state machine that the package describes. Each call
-/// says what time it is (monotonic nanoseconds) and returns what is to be done, in order. One thread
-/// at a time.
+/// One node's state machine for consensus on the metadata log; the package describes the protocol. Each call takes the
+/// current time (monotonic nanoseconds) and returns the effects to perform, in order. One thread at a time.
 ///
-/// It begins with [#restore], [#create] or [#join].
+/// The first call is [#restore], [#create] or [#join].
 public final class Agreement {
     /// What the acceptor had before the record of this sequence, which is about a ballot.
     private record Undo(long sequence, Acceptor before, Ballot ballot) {}
@@ -167,7 +166,8 @@ public final class Agreement {
         TreeSet<Endpoint> sorted = new TreeSet<>(others);
         sorted.remove(self);
         if (sorted.isEmpty()) {
-            throw new IllegalArgumentException("There is nobody to ask for the cluster's state");
+            throw new IllegalArgumentException(
+                    "There is no node from which to fetch the cluster state");
         }
         begin(nowNanos);
         contacts = List.copyOf(sorted);
@@ -183,7 +183,7 @@ public final class Agreement {
 
     private void requireBlank() {
         if (hasBegun()) {
-            throw new IllegalStateException("This node has begun already");
+            throw new IllegalStateException("Metadata consensus has already started on this node");
         }
     }
 
@@ -715,7 +715,7 @@ public final class Agreement {
             after = before.apply(entry);
         } catch (InvalidTransformationException | ClusterFormatException e) {
             halt(
-                    "%s was decided and cannot be applied here; does it need a newer release? %s"
+                    "%s is committed but cannot be applied here; does it need a newer release? %s"
                             .formatted(entry, e.getMessage()));
             return;
         }

@@ -26,7 +26,7 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Messages to bytes and back, as the package's tables say. Stateless; any thread.
+/// Serialises the consensus messages; the package documents the format. Stateless; any thread.
 public final class AgreementCodec {
     public static final int VERSION = 2;
     public static final int MESSAGE_BYTES_MAX = 80 << 20;

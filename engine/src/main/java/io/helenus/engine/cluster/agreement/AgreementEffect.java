@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What the state machine wants done, in this order.
+/// An action that the [Agreement] state machine asks its caller to perform. Effects are performed in order.
 public sealed interface AgreementEffect {
     /// Send a message; it may be lost.
     record Send(Endpoint to, AgreementMessage message) implements AgreementEffect {}

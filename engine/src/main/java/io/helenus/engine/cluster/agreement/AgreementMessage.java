@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What nodes say to each other about the log.
+/// An internode message of the metadata log's consensus and catch-up protocols.
 ///
-/// @param clusterId null if the sender knows none yet
-/// @param sender its host id
-/// @param epoch that the sender is at, 0 if it has no state
+/// @param clusterId null if the sender does not know it yet
+/// @param sender the sender's host id
+/// @param epoch the sender's epoch; 0 if it has no state
 /// @param hash of the sender's log at that epoch; null if it has no state or runs internode version 2
 public record AgreementMessage(
         @Nullable UUID clusterId,

@@ -6,7 +6,7 @@ import io.helenus.engine.cluster.ClusterOutput;
 import io.helenus.engine.cluster.LogEntry;
 import java.nio.ByteBuffer;
 
-/// What a node has on disk, one record after the other.
+/// One record of a node's metadata log file.
 public sealed interface AgreementRecord {
     int SNAPSHOT = 1;
     int PROMISED = 2;

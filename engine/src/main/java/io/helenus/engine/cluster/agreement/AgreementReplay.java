@@ -12,8 +12,8 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// Leads from the records of a file to where the node was: the state, the entries that led to it, and what
-/// was promised and accepted for the next one. Used once, before an [Agreement] begins.
+/// Replays the records of the metadata log file to recover the cluster state, the entries that led to it, and the
+/// acceptor's state for the next epoch. Used once, before an [Agreement] starts.
 final class AgreementReplay {
     private final UUID hostId;
     private final Collection<TableSchema> views;

@@ -7,9 +7,8 @@ import java.util.SortedSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The decisions that the agreement's safety rests on, one method each. Production uses [#STANDARD];
-/// tests override single ones to see that a simulation finds out. Nothing else is to be derived from
-/// it.
+/// The safety checks of metadata consensus, one per method. Production uses [#STANDARD]. Only tests subclass it, to
+/// inject bugs that the simulation must detect.
 public class AgreementRules {
     public static final AgreementRules STANDARD = new AgreementRules();
 

@@ -1,18 +1,18 @@
 package io.helenus.engine.cluster.agreement;
 
-/// Limits and times of the agreement.
+/// The limits and timeouts of metadata consensus.
 ///
-/// @param proposalTimeoutNanos after which a proposal is answered at the latest
-/// @param retryNanos after which an unanswered message is sent again
-/// @param backoffNanosMin of the random wait after a rejection; doubles with each
-/// @param backoffNanosMax that it does not grow beyond
-/// @param pullTimeoutNanos after which a pull that was not answered is forgotten
-/// @param pullIntervalNanos between two questions to a random node whether there is something new
-/// @param entriesKept for others that are not much behind
-/// @param entriesPerMessage at most
-/// @param entryBytesPerMessage after which no further entry is added to a message
-/// @param entriesPerSnapshot after which the file is written anew
-/// @param proposalsMax that wait at a node; one more is refused
+/// @param proposalTimeoutNanos the longest time until a proposal gets its outcome
+/// @param retryNanos after which a message without a response is sent again
+/// @param backoffNanosMin the initial random backoff after a rejection; it doubles with each rejection
+/// @param backoffNanosMax the upper limit of that backoff
+/// @param pullTimeoutNanos after which a pull without a response is abandoned
+/// @param pullIntervalNanos between two polls of a random node for new entries
+/// @param entriesKept recent entries retained for nodes that are slightly behind
+/// @param entriesPerMessage the most entries in one message
+/// @param entryBytesPerMessage the size at which no further entry is added to a message
+/// @param entriesPerSnapshot after which the file is rewritten with a snapshot
+/// @param proposalsMax pending proposals on one node; further ones are refused
 public record AgreementSettings(
         long proposalTimeoutNanos,
         long retryNanos,

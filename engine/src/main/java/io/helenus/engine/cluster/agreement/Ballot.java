@@ -4,10 +4,10 @@ import io.helenus.engine.cluster.ClusterInput;
 import io.helenus.engine.cluster.ClusterOutput;
 import java.util.UUID;
 
-/// One attempt to decide an epoch. All that were ever used for an epoch differ and have an order.
+/// A Paxos ballot: one attempt to decide an epoch. The ballots of an epoch are unique and totally ordered.
 ///
 /// @param round 0 only for the node that proposed the last entry
-/// @param life a random number of the proposing process: after a restart it uses other ballots
+/// @param life a random number for each run of the proposing process, so that it reuses no ballot after a restart
 public record Ballot(long round, UUID hostId, long life) implements Comparable<Ballot> {
     static final int BYTES = 8 + 16 + 8;
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The latest entries, for others that are a little behind.
+/// The most recent log entries, from which nodes that are slightly behind catch up.
 final class LogTail {
     private record Kept(LogEntry entry, UUID hashBefore) {}
 

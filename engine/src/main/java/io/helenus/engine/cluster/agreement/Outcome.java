@@ -4,7 +4,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import java.util.List;
 
-/// What became of a proposal.
+/// The outcome of a proposal.
 public sealed interface Outcome {
     /// It is in the log, once, at this epoch.
     ///

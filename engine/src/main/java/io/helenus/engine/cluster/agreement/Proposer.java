@@ -25,8 +25,8 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What this node proposes: its proposals in the order in which they came, and the attempt that is
-/// under way for the first of them. Part of [Agreement], which calls it and performs what it wants.
+/// This node's Paxos proposer: a FIFO queue of proposals, and the running attempt for the first one. Part of
+/// [Agreement], which calls it and performs its actions.
 final class Proposer {
     private static final long NANOS_PER_MILLI = 1_000_000;
 

@@ -2,5 +2,5 @@ package io.helenus.engine.cluster.agreement;
 
 import io.helenus.engine.cluster.LogEntry;
 
-/// An entry that an acceptor has accepted, and in which ballot.
+/// An accepted Paxos proposal: the entry and its ballot.
 public record Vote(Ballot ballot, LogEntry entry) {}

@@ -5,10 +5,10 @@ import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/// What a [GossipService] needs of the node that it runs in.
+/// The dependencies of a [GossipService].
 ///
-/// @param owner runs one task at a time, in their order
-/// @param generations on disk
+/// @param owner a serial executor
+/// @param generations stores the node's generation on disk
 public record GossipEnvironment(
         Messenger messenger,
         Executor owner,

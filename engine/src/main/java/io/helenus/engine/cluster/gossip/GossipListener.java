@@ -3,7 +3,7 @@ package io.helenus.engine.cluster.gossip;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
 
-/// Hears what gossip finds out about other nodes. Called on the owner; must not block.
+/// Receives gossip events about other nodes. Called on the gossip service's serial executor; must not block.
 public interface GossipListener {
     /// A node that was not known.
     default void discovered(Endpoint endpoint, long generation) {}

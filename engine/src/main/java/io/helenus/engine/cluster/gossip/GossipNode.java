@@ -5,7 +5,7 @@ import io.helenus.gossip.exchange.StateEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A node as gossip knows it, with the versions of what it said. Immutable.
+/// A node's gossip state, with the version of each entry. Immutable.
 ///
 /// @param entries by version
 /// @param phi the failure detector's suspicion; null unless it is a peer that is up

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One node's gossip, running; see the package. Any thread.
+/// Runs a node's gossip; see the package. Any thread.
 public final class GossipService {
     private static final Logger LOG = LoggerFactory.getLogger(GossipService.class);
 

@@ -3,7 +3,7 @@ package io.helenus.engine.cluster.metadata;
 import io.helenus.engine.cluster.ClusterState;
 import org.jspecify.annotations.Nullable;
 
-/// Hears of every change of what the cluster agreed on, in order; see the package for when and where.
+/// Receives every committed change of the cluster metadata, in order; the package says when and on which thread.
 @FunctionalInterface
 public interface ClusterListener {
     /// @param before null if this is the first state of this node

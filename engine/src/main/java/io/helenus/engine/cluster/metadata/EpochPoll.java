@@ -19,12 +19,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Asks other nodes once whether they have applied an epoch, and collects who does not say so in time. Who
-/// is asked answers when it has. On the owner.
+/// Asks other nodes once to confirm that they have applied an epoch, and collects those that do not confirm in time. A
+/// node responds when it has applied the epoch. Runs on the metadata service's owner executor.
 ///
-/// | message  | bytes | holds                                       |
+/// | message  | bytes | content                                     |
 /// |----------|------:|---------------------------------------------|
-/// | request  |     8 | the epoch that is asked for                 |
+/// | request  |     8 | the required epoch                          |
 /// | response |     8 | the epoch that the node has applied by then |
 public final class EpochPoll {
     private static final Logger LOG = LoggerFactory.getLogger(EpochPoll.class);
@@ -67,7 +67,7 @@ public final class EpochPoll {
 
         @Override
         public void onFailure(Endpoint from, RequestFailure failure) {
-            LOG.debug("{} does not say its epoch: {}", from, failure);
+            LOG.debug("{} did not report its epoch: {}", from, failure);
             count();
         }
     }

@@ -7,7 +7,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
-/// Who waits until this node has applied an epoch. Of the applier.
+/// The callers that wait until this node has applied an epoch. Confined to the applier executor.
 final class EpochWaiters {
     private final NavigableMap<Long, List<CompletableFuture<ClusterState>>> waiting =
             new TreeMap<>();

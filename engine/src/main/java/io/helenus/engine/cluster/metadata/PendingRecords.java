@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Records that the agreement wants in the metadata log, gathered until they are forced together. Of the
-/// owner.
+/// Collects the records that the consensus state machine writes to the metadata log, so that they share one fsync.
+/// Confined to the metadata service's owner executor.
 final class PendingRecords {
     private final MetadataLog log;
     private final NodeIdentity identity;

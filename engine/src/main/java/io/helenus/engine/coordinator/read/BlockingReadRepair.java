@@ -211,7 +211,7 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Question {
     }
 
     private String describe(RepairRound.Failure failure) {
-        return "did not take rows of %s that it lacked: %s"
+        return "did not acknowledge the read repair of %s: %s"
                 .formatted(table.store().name(), failure.reason());
     }
 

@@ -194,7 +194,7 @@ public final class ReadCommand {
 
     public ReplicatedTable table() {
         if (table == null) {
-            throw new IllegalStateException("The command says nothing yet");
+            throw new IllegalStateException("The read command has not been initialised");
         }
         return table;
     }

@@ -170,7 +170,7 @@ final class ReplicaIndexScan implements RowCursor {
     private void open(int which) {
         ReadRound.Result answered = result;
         if (answered == null) {
-            throw new IllegalStateException("Nobody was asked");
+            throw new IllegalStateException("No replica was queried");
         }
         section = which;
         restAt = null;

@@ -6,8 +6,8 @@ import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowView;
 
-/// Shows what another cursor shows, and notes the latest timestamp of all that it has passed: rows, cells and
-/// deletions. Closes its source.
+/// Wraps a cursor, and tracks the highest timestamp of the rows, cells and deletions that it has passed. Closes its
+/// source.
 public final class WatchedCursor implements RowCursor {
     private final RowView row = new RowView();
     private final ElementView element = new ElementView();

@@ -302,7 +302,7 @@ final class InboundConnection extends ByteToMessageDecoder implements AnswerPath
         Throwable found = cause.getCause() instanceof MessagingFormatException e ? e : cause;
         Object remote = context.channel().remoteAddress();
         if (found instanceof IOException) {
-            LOG.debug("The connection of {} broke", remote, found);
+            LOG.debug("The connection from {} failed", remote, found);
         } else if (limiter.permits("garbage of " + host(context.channel()))) {
             LOG.warn(
                     "Closed the connection from {} after a malformed message: {}",

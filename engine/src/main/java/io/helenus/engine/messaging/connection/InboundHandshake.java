@@ -108,7 +108,7 @@ final class InboundHandshake extends ByteToMessageDecoder {
         if (!greeting.to().equals(shared.self())) {
             return no(
                     Status.OTHER_NODE,
-                    "its address is %s, %s looks for %s"
+                    "its address is %s, but %s expects %s"
                             .formatted(shared.self(), greeting.from(), greeting.to()));
         }
         if (greeting.newest() < MessagingVersion.V3 && greeting.lane() != Lane.URGENT) {

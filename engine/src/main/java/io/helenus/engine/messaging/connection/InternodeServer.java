@@ -63,7 +63,8 @@ public final class InternodeServer implements AutoCloseable {
     public void register(int kind, int connectionsMax, Consumer<ChannelPipeline> taker) {
         Kind registered = new Kind(connectionsMax, taker, new AtomicInteger());
         if (!shared.kinds().compareAndSet(kind, null, registered)) {
-            throw new IllegalStateException("Connections of kind " + kind + " are taken already");
+            throw new IllegalStateException(
+                    "Connections of kind " + kind + " already have a handler");
         }
     }
 

@@ -4,18 +4,17 @@ import java.time.Duration;
 
 /// The limits and timeouts of internode messaging.
 ///
-/// @param messageBytesMax payload of one message
-/// @param queueBytesMax what may wait, or be on its way into the socket, for one lane of one peer
-/// @param queueBytesTotalMax the same for all peers together, urgent lanes not counted
-/// @param inboundBytesMax what may have come on one connection without having been handled; a single
-///     message may go beyond
-/// @param inboundBytesTotalMax the same for all connections together, urgent lanes not counted
-/// @param inboundConnectionsMax from other nodes at a time
+/// @param messageBytesMax the largest payload of one message
+/// @param queueBytesMax bytes that are queued or being written to the socket, for one lane of one peer
+/// @param queueBytesTotalMax the same for all peers together, excluding urgent lanes
+/// @param inboundBytesMax bytes received on one connection and not handled yet; a single message may exceed it
+/// @param inboundBytesTotalMax the same for all connections together, excluding urgent lanes
+/// @param inboundConnectionsMax concurrent connections from other nodes
 /// @param compress whether payloads of the large lane are compressed
 /// @param connectTimeout for the connection and the handshake, each
-/// @param backoffMin wait before the second attempt to connect
-/// @param backoffMax longest wait between two attempts
-/// @param stallTimeout after which a connection that takes nothing is given up
+/// @param backoffMin the delay before the second attempt to connect
+/// @param backoffMax the longest delay between two attempts
+/// @param stallTimeout after which a connection whose peer reads nothing is closed
 public record MessagingOptions(
         int messageBytesMax,
         long queueBytesMax,

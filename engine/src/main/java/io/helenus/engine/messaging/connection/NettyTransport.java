@@ -210,7 +210,7 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
                         }
                     });
         } catch (RejectedExecutionException e) {
-            LOG.debug("The loops have ended", e);
+            LOG.debug("The event loops have shut down", e);
         }
     }
 

@@ -6,9 +6,9 @@ import io.netty.channel.ServerChannel;
 
 /// The event loops and their matching channel types.
 ///
-/// @param loops run connections; ended by their owner, after all that uses them
-/// @param server listens
-/// @param client connects
+/// @param loops run the connections; their owner shuts them down after all their users
+/// @param server the channel type that listens
+/// @param client the channel type that connects
 /// @param tls secures the connections
 public record Sockets(
         EventLoopGroup loops,

@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /// The state that the connections of a [NettyTransport] share.
 ///
-/// @param bootstrap of connections to other nodes, without a loop and a handler
+/// @param bootstrap for outbound connections, without a loop or a handler
 /// @param random guarded by itself
-/// @param outbound bytes of all queues, urgent ones not counted
-/// @param inbound bytes of all messages that are not handled, urgent ones not counted
+/// @param outbound the bytes of all queues, excluding urgent ones
+/// @param inbound the bytes of all unhandled messages, excluding urgent ones
 /// @param oldestVersion that a peer may have; it rises with the cluster's feature level
-/// @param receiver complete once there is one
+/// @param receiver completes when the receiver is set
 record TransportShared(
         String clusterName,
         Endpoint self,

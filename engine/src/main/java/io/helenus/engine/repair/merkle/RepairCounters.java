@@ -2,7 +2,7 @@ package io.helenus.engine.repair.merkle;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What a repair has done so far. Any thread.
+/// Counts the work of a running repair. Any thread.
 ///
 /// @param bytesRead keys and values that all replicas together have read, uncompressed
 /// @param bytesSent payloads of all messages between nodes, in both directions

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// | field        | type        | meaning                                                          |
 /// |--------------|-------------|------------------------------------------------------------------|
 /// | table        | 16          | its id                                                           |
-/// | rows         | u32         | after so many the answer to a range may end                      |
-/// | bytes        | u32         | after so many the answer may end                                 |
+/// | rows         | u32         | row limit: a range's response may end there                      |
+/// | bytes        | u32         | size limit: the response may end                                 |
 /// | now          | u32         | seconds since 1970                                               |
-/// | grace        | u32         | seconds; what was deleted longer ago is left out, unless now is 0 |
+/// | grace        | u32         | seconds; older tombstones are omitted, unless now is 0           |
 /// | unneeded     | varint n, n | if projected: bit `i & 7` of byte `i >> 3` is set for column id i |
 /// | ranges       | …           | to the end, as follows                                           |
 /// | direction    | u8          | 0 ascending, 1 descending; 2 for places that an index names, see |

@@ -190,7 +190,7 @@ public final class ReadResponseWriter {
                 kind(BOUNDARY, cursor.afterTimestamp(), cursor.afterDeletionTime(), out);
                 key(cursor.keyArray(), cursor.keyOffset(), cursor.keyLength(), out);
             }
-            case END -> throw new IllegalArgumentException("An end is no item");
+            case END -> throw new IllegalArgumentException("END is not a response item");
         }
     }
 

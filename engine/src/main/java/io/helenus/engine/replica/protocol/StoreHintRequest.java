@@ -8,9 +8,9 @@ import java.util.UUID;
 ///
 /// | field    | type | meaning                                                               |
 /// |----------|------|-----------------------------------------------------------------------|
-/// | host     | 16   | id of the replica that is to get it                                   |
+/// | host     | 16   | the host id of the hint's target                                      |
 /// | begun    | i64  | when the write began, in milliseconds since 1970                      |
-/// | grace    | u32  | seconds after which it may not be given any more                      |
+/// | grace    | u32  | seconds after which the hint expires                                  |
 /// | payload  | …    | see [WritePayload]                                                    |
 @SuppressWarnings("ArrayRecordComponent")
 public // nobody compares them

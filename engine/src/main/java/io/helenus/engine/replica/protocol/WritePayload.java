@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | field    | type   | meaning                                                                       |
 /// |----------|--------|-------------------------------------------------------------------------------|
-/// | flags    | u8     | 1 forced with the commit log before it is seen, 2 late; from internode        |
+/// | flags    | u8     | 1 fsync the commit log before it is visible, 2 late; from internode           |
 /// |          |        | version 4 on, bits 2 to 4 are the code of its `WriteOrigin` (0 a client)      |
-/// | age      | i64    | if it is late: since when, in microseconds; clocks of nodes differ            |
-/// | table    | 16     | its id; this and the next again for each mutation                             |
+/// | age      | i64    | only if late: microseconds since it began, as node clocks differ              |
+/// | table    | 16     | its id; table and mutation repeat for each one                                |
 /// | mutation | u32, n | as [io.helenus.engine.storage.mutation] says                                  |
 public final class WritePayload {
     private static final int FORCED = 1;

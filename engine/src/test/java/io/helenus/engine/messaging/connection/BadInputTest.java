@@ -293,7 +293,7 @@ final class BadInputTest {
                                 STRANGER,
                                 Endpoint.of("10.1.1.1", 1)));
         assertThat(reply.status()).isEqualTo(Status.OTHER_NODE);
-        assertThat(reply.reason()).contains("127.0.0.9:7000 looks for 10.1.1.1:1");
+        assertThat(reply.reason()).contains("127.0.0.9:7000 expects 10.1.1.1:1");
     }
 
     @Test
