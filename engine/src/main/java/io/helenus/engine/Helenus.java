@@ -3,42 +3,24 @@ package io.helenus.engine;
 import io.helenus.engine.bulk.BulkEnvironment;
 import io.helenus.engine.bulk.RowClock;
 import io.helenus.engine.bulk.SSTableBulkWriter;
-import io.helenus.engine.cluster.agreement.AgreementSettings;
-import io.helenus.engine.cluster.identity.SeedNames;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.messaging.connection.MessagingOptions;
-import io.helenus.engine.monitoring.MetricsOptions;
-import io.helenus.engine.node.BroadcastAddresses;
-import io.helenus.engine.node.ClusterOptions;
-import io.helenus.engine.node.CompactionOptions;
 import io.helenus.engine.node.Node;
 import io.helenus.engine.node.NodeFiles;
 import io.helenus.engine.node.NodeOptions;
-import io.helenus.engine.node.OperationsOptions;
 import io.helenus.engine.node.backup.NodeArchive;
-import io.helenus.engine.query.BatchLimits;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.RequestHandler;
-import io.helenus.engine.query.select.ReadLimits;
-import io.helenus.engine.repair.service.RepairSettings;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.NioStorageFiles;
-import io.helenus.engine.topology.MembershipOptions;
 import io.helenus.engine.transaction.Transactions;
-import io.helenus.engine.udf.FunctionLimits;
-import io.helenus.gossip.Endpoint;
-import io.helenus.gossip.detector.DetectorSettings;
-import io.helenus.gossip.exchange.GossipSettings;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -55,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 /// Started and closed by one thread; what it hands out may be used by any.
 public final class Helenus implements AutoCloseable {
     private static final int DEATH_CODE = 100;
-
-    /// Of the node's memory: what messages to, and from, other nodes may take at most.
-    private static final int MESSAGES_SHARE = 12;
 
     private final Node node;
     private volatile boolean isClosed;
@@ -111,7 +90,7 @@ public final class Helenus implements AutoCloseable {
             Runnable death,
             Clock clock)
             throws IOException {
-        NodeOptions options = options(settings, nativeAddress, death);
+        NodeOptions options = NodeOptions.of(settings, nativeAddress, death);
         NodeFiles files =
                 NodeFiles.nio()
                         .withColdStorage(options, settings)
@@ -129,106 +108,7 @@ public final class Helenus implements AutoCloseable {
         Runtime.getRuntime().halt(DEATH_CODE);
     }
 
-    private static NodeOptions options(
-            Settings settings, @Nullable InetSocketAddress nativeAddress, Runnable death) {
-        return new NodeOptions(
-                settings.clusterName(),
-                settings.dataCenter(),
-                settings.rack(),
-                settings.dataDirectory(),
-                settings.commitLog(),
-                settings.commitLogIgnoreReplayErrors(),
-                settings.listenAddress(),
-                settings.storagePort(),
-                nativeAddress,
-                settings.transport(),
-                settings.numTokens(),
-                settings.initialTokens(),
-                settings.memtableBytes(),
-                settings.blockCacheBytes(),
-                settings.concurrentReads(),
-                settings.concurrentReadsQueue(),
-                settings.preparedStatementsMax(),
-                new OperationsOptions(
-                        settings.adminAddress().orElse(null),
-                        new MetricsOptions(
-                                settings.metricsAddress().orElse(null),
-                                settings.isMetricsPortSet(),
-                                settings.metricsTablesMax()),
-                        settings.autoSnapshot(),
-                        settings.autoSnapshotTimeToLive(),
-                        settings.incrementalBackups(),
-                        new CompactionOptions(
-                                settings.concurrentCompactors(),
-                                settings.compactionThroughputMiB(),
-                                settings.allowUnsafeExpiration()),
-                        settings.diskFailurePolicy(),
-                        settings.commitFailurePolicy(),
-                        settings.freeSpaceMin(),
-                        new ReadLimits(
-                                settings.tombstonesWarn(),
-                                settings.tombstonesFail(),
-                                settings.localReadBytesWarn(),
-                                settings.localReadBytesFail(),
-                                settings.coordinatorReadBytesWarn(),
-                                settings.coordinatorReadBytesFail()),
-                        new BatchLimits(
-                                settings.batchBytesWarn(),
-                                settings.batchBytesFail(),
-                                settings.unloggedBatchPartitionsWarn()),
-                        settings.slowQueryLogTimeout(),
-                        FunctionLimits.of(
-                                settings.userFunctions(),
-                                settings.userFunctionsWarn(),
-                                settings.userFunctionsFail(),
-                                Runtime.getRuntime().maxMemory()),
-                        settings.materializedViews(),
-                        settings.columnMasks(),
-                        settings.texts(),
-                        death),
-                new ClusterOptions(
-                        settings.seeds().stream()
-                                .filter(seed -> !seed.isUnresolved())
-                                .map(Endpoint::of)
-                                .toList(),
-                        new SeedNames(
-                                settings.seeds().stream()
-                                        .filter(InetSocketAddress::isUnresolved)
-                                        .toList(),
-                                name -> List.of(InetAddress.getAllByName(name))),
-                        GossipSettings.DEFAULT.withDetector(
-                                DetectorSettings.DEFAULT.withConvictThreshold(
-                                        settings.phiConvictThreshold())),
-                        MessagingOptions.of(settings.memoryBytes() / MESSAGES_SHARE),
-                        AgreementSettings.DEFAULT.withClientTimeout(
-                                settings.schemaTimeout().toNanos()),
-                        new BroadcastAddresses(
-                                settings.broadcastAddress(),
-                                settings.nativeAddress()
-                                        .filter(configured -> configured.equals(nativeAddress))
-                                        .map(_ -> settings.broadcastRpcAddress())
-                                        .orElse(null)),
-                        settings.streamBytesPerSecond(),
-                        settings.endpointSnitch().className(),
-                        settings.hints(),
-                        settings.requestTimeouts(),
-                        new MembershipOptions(
-                                settings.replaceAddress().orElse(null),
-                                settings.tokenAllocationFactor(),
-                                settings.metadataMemberReplaceAfter()),
-                        new RepairSettings(
-                                settings.autoRepair(),
-                                settings.autoRepairBytesPerSecond(),
-                                settings.autoRepairFullInterval(),
-                                settings.repairBytesPerSecond())),
-                settings.clientTls(),
-                settings.internodeTls(),
-                settings.authentication(),
-                settings.authorization(),
-                settings.audit());
-    }
-
-    /// Collects what an embedded node is told at its start.
+    /// The configuration of an embedded node.
     public static final class Builder {
         private final Settings.Builder settings = Settings.builder(Machine.ofProcess());
         private @Nullable Path directory;

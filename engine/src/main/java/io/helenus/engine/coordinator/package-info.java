@@ -1,9 +1,9 @@
-/// The entry point from requests to data. `Coordinator` builds the components of the cluster layer and routes each
-/// operation to its protocol.
+/// The entry point from requests to data. `Coordinator` routes each operation to its protocol.
 ///
 /// | class | purpose |
 /// |---|---|
 /// | `Coordinator` | routes writes, reads, counter updates, lightweight transactions (LWTs) and truncations |
+/// | `CoordinatorComponents` | creates and connects those protocols |
 /// | `ConsistencyLevel` | the consistency levels of the native protocol |
 /// | `CursorWriter` | applies a bulk-loaded SSTable as mutations, for a table with materialized views |
 /// | `ChangeEvents` | records a truncation or a load in a change feed |

@@ -3,6 +3,9 @@ package io.helenus.engine.node;
 import io.helenus.engine.admin.service.ClientPort;
 import io.helenus.engine.authentication.Authenticator;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
+import io.helenus.engine.node.threads.NodeLoops;
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.node.threads.RequestThreads;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.tls.TlsServer;
 import io.helenus.engine.transport.NativeServer;
@@ -10,12 +13,12 @@ import io.helenus.engine.transport.ServerEvent;
 import io.helenus.engine.transport.TransportOptions;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The native protocol's port, which an operator may close and open again. Any thread; starting and
-/// stopping take turns.
+/// The native protocol port, which an operator may close and reopen. Any thread.
 public final class ClientService implements ClientPort, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
     private static final long DRAIN_MILLIS = 10_000;
@@ -27,6 +30,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
     private final RequestHandler requests;
     private final Authenticator authenticator;
     private final ServiceLevelScheduler scheduler;
+    private final LongSupplier nanoTime;
     private InetSocketAddress address; // guarded by this; after a first start with the port it got
     private boolean closed; // guarded by this
     private volatile @Nullable NativeServer server;
@@ -39,6 +43,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
             RequestHandler requests,
             Authenticator authenticator,
             ServiceLevelScheduler scheduler,
+            LongSupplier nanoTime,
             InetSocketAddress address) {
         this.transport = transport;
         this.tls = tls;
@@ -47,6 +52,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
         this.requests = requests;
         this.authenticator = authenticator;
         this.scheduler = scheduler;
+        this.nanoTime = nanoTime;
         this.address = address;
     }
 
@@ -65,7 +71,7 @@ public final class ClientService implements ClientPort, AutoCloseable {
                         NodeThreads.factory("helenus-loop"),
                         readers,
                         requests,
-                        System::nanoTime,
+                        nanoTime,
                         authenticator);
         started.secureWith(tls);
         started.chargeTo(readers.budget());

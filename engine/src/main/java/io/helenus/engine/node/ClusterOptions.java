@@ -2,19 +2,24 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.identity.SeedNames;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.hints.HintsOptions;
 import io.helenus.engine.messaging.connection.MessagingOptions;
 import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.repair.service.RepairSettings;
 import io.helenus.engine.topology.MembershipOptions;
 import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.detector.DetectorSettings;
 import io.helenus.gossip.exchange.GossipSettings;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/// What a node has to do with others.
+/// The configuration of gossip, messaging, hints, streaming and repair.
 ///
 /// @param seeds nodes that are asked at the start who is in the cluster; the node itself may be one
 /// @param seedNames further seeds, given by host name
@@ -44,6 +49,9 @@ public record ClusterOptions(
     private static final String HINTS_DIRECTORY = "hints";
     private static final long MESSAGE_BYTES = 64 << 20;
 
+    /// Messages to and from other nodes take at most one part in so many of the node's memory.
+    private static final int MESSAGES_SHARE = 12;
+
     public ClusterOptions {
         seeds = List.copyOf(seeds);
         Objects.requireNonNull(seedNames, "seedNames");
@@ -54,6 +62,42 @@ public record ClusterOptions(
         Objects.requireNonNull(snitch, "snitch");
         Objects.requireNonNull(hints, "hints");
         Objects.requireNonNull(timeouts, "timeouts");
+    }
+
+    /// @param nativeAddress where the node listens for clients; null if it does not
+    static ClusterOptions of(Settings settings, @Nullable InetSocketAddress nativeAddress) {
+        return new ClusterOptions(
+                settings.seeds().stream()
+                        .filter(seed -> !seed.isUnresolved())
+                        .map(Endpoint::of)
+                        .toList(),
+                new SeedNames(
+                        settings.seeds().stream().filter(InetSocketAddress::isUnresolved).toList(),
+                        name -> List.of(InetAddress.getAllByName(name))),
+                GossipSettings.DEFAULT.withDetector(
+                        DetectorSettings.DEFAULT.withConvictThreshold(
+                                settings.phiConvictThreshold())),
+                MessagingOptions.of(settings.memoryBytes() / MESSAGES_SHARE),
+                AgreementSettings.DEFAULT.withClientTimeout(settings.schemaTimeout().toNanos()),
+                new BroadcastAddresses(
+                        settings.broadcastAddress(),
+                        settings.nativeAddress()
+                                .filter(configured -> configured.equals(nativeAddress))
+                                .map(_ -> settings.broadcastRpcAddress())
+                                .orElse(null)),
+                settings.streamBytesPerSecond(),
+                settings.endpointSnitch().className(),
+                settings.hints(),
+                settings.requestTimeouts(),
+                new MembershipOptions(
+                        settings.replaceAddress().orElse(null),
+                        settings.tokenAllocationFactor(),
+                        settings.metadataMemberReplaceAfter()),
+                new RepairSettings(
+                        settings.autoRepair(),
+                        settings.autoRepairBytesPerSecond(),
+                        settings.autoRepairFullInterval(),
+                        settings.repairBytesPerSecond()));
     }
 
     /// With the default membership and repair options.

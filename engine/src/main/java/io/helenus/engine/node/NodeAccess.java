@@ -4,9 +4,11 @@ import io.helenus.engine.admin.AdminGuard;
 import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.admin.AuditRoutes;
 import io.helenus.engine.admin.CidrRoutes;
+import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.admin.TlsRoutes;
 import io.helenus.engine.audit.AuditLog;
 import io.helenus.engine.audit.AuditedRequests;
+import io.helenus.engine.auth.AuthTables;
 import io.helenus.engine.auth.Authorizer;
 import io.helenus.engine.auth.PasswordHashes;
 import io.helenus.engine.auth.service.RoleService;
@@ -17,8 +19,12 @@ import io.helenus.engine.authentication.RoleAuthenticator;
 import io.helenus.engine.authentication.SuperuserSetup;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.messaging.LogLimiter;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.access.RoleStatements;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.streaming.StreamSecurity;
 import io.helenus.engine.tls.TlsOptions;
 import java.io.IOException;
@@ -31,20 +37,21 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Wires roles, authentication and the audit log, and owns their threads. Used by the thread that starts and closes the
 /// node; its parts are thread-safe.
-final class NodeAccess implements AutoCloseable {
+final class NodeAccess implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAccess.class);
     private static final long RETRY_MILLIS = 250;
     private static final long ATTEMPT_SECONDS_MAX = 60;
+    private static final long IDLE_SECONDS = 60;
     private static final long END_SECONDS = 10;
 
     /// bcrypt gets at most this fraction of the processors, and at least one thread.
@@ -52,6 +59,7 @@ final class NodeAccess implements AutoCloseable {
 
     private final NodeOptions options;
     private final NodeTls tls;
+    private final Supplier<Schema> schema;
     private final RoleStatements roles;
     private final Authorizer authorizer;
     private final SecureRandom random;
@@ -63,29 +71,26 @@ final class NodeAccess implements AutoCloseable {
     private final CountDownLatch closing = new CountDownLatch(1);
 
     /// Has a thread only while it has work. Its users bound the number of their tasks.
-    private final ExecutorService threads =
-            Executors.newCachedThreadPool(NodeThreads.factory("helenus-access"));
+    private final ExecutorService threads;
 
-    NodeAccess(
-            NodeOptions options,
-            OpenedNode opened,
-            NodeTls tls,
-            LongSupplier nanoTime,
-            LongSupplier wallMicros)
-            throws IOException {
-        this.options = options;
+    NodeAccess(OpenedNode opened, NodeTls tls) throws IOException {
         this.tls = tls;
-        this.wallMicros = wallMicros;
-        random = opened.random();
+        NodeEnvironment environment = opened.environment();
+        LongSupplier nanoTime = environment.nanoTime();
+        options = opened.options();
+        schema = opened.definitions()::current;
+        wallMicros = opened.wallMicros();
+        random = environment.random();
+        threads = environment.executors().onDemand("helenus-access", IDLE_SECONDS);
         RoleService service =
                 new RoleService(opened.agreed().service(), opened.agreed().timer(), nanoTime);
         authorizer = new Authorizer(options.authorization(), service, options.datacenter());
         roles =
                 new RoleStatements(
                         authorizer,
-                        opened.definitions()::current,
+                        schema,
                         service::datacenters,
-                        password -> PasswordHashes.hash(password, opened.random()));
+                        password -> PasswordHashes.hash(password, random));
         logLimiter = new LogLimiter(nanoTime);
         InetSocketAddress self = options.addressForNodes();
         auditLog =
@@ -94,7 +99,7 @@ final class NodeAccess implements AutoCloseable {
                         self.getAddress().getHostAddress() + ":" + self.getPort(),
                         threads,
                         () -> wallMicros.getAsLong() / 1_000);
-        int processors = Runtime.getRuntime().availableProcessors();
+        int processors = environment.processors();
         authenticator =
                 options.authentication().isEnabled()
                         ? new RoleAuthenticator(
@@ -130,7 +135,13 @@ final class NodeAccess implements AutoCloseable {
                 tls.clientPort("storage_port"), authenticator, authorizer, auditLog);
     }
 
-    List<AdminRoute> routes() {
+    @Override
+    public List<VirtualTable> virtualTables() {
+        return AuthTables.of(authorizer.roles()::catalog, schema);
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
         List<AdminRoute> routes = new ArrayList<>(new TlsRoutes(tls.contexts()).routes());
         routes.addAll(new CidrRoutes(authorizer.roles()).routes());
         routes.addAll(new AuditRoutes(auditLog).routes());

@@ -1,79 +1,174 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.admin.AdminGuard;
 import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.AdminRoutes;
 import io.helenus.engine.admin.AdminServer;
 import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.admin.web.WebApplication;
+import io.helenus.engine.admin.TableSelection;
+import io.helenus.engine.admin.maintenance.GcStatistics;
+import io.helenus.engine.admin.maintenance.LimitRoutes;
+import io.helenus.engine.admin.maintenance.ProcessRoutes;
+import io.helenus.engine.admin.maintenance.RangeRoutes;
+import io.helenus.engine.admin.maintenance.SSTableRoutes;
+import io.helenus.engine.admin.service.AdminService;
+import io.helenus.engine.admin.service.ViewBuildStatus;
 import io.helenus.engine.console.ClusterCollector;
+import io.helenus.engine.console.WebConsole;
+import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.transport.IoTransport;
+import io.helenus.engine.node.monitoring.NodeStatistics;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeParts;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.service.NodeServices;
+import io.helenus.engine.node.tables.LocalNode;
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.node.threads.RequestThreads;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.transfer.Transfers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The admin server and its worker threads. Used by the thread that starts and closes the node.
-final class NodeAdmin implements AutoCloseable {
+/// The admin server with its worker threads, and the routes that belong to no other service. Used by the thread that
+/// starts and closes the node.
+final class NodeAdmin implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(NodeAdmin.class);
     private static final int WORKERS = 4;
     private static final int QUEUE = 256;
     private static final long IDLE_SECONDS = 10;
     private static final long END_SECONDS = 10;
 
-    private final ThreadPoolExecutor workers;
+    private final OpenedNode opened;
+    private final NodeContext node;
+    private final NodeParts parts;
+    private final NodePeers peers;
+    private final NodeStatistics statistics;
+    private final NodeQueries queries;
+    private final ExecutorService workers;
     private final ClusterCollector collector;
     private @Nullable AdminServer server;
 
-    NodeAdmin() {
-        workers =
-                new ThreadPoolExecutor(
-                        WORKERS,
-                        WORKERS,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(QUEUE),
-                        NodeThreads.factory("helenus-admin"));
-        workers.allowCoreThreadTimeOut(true);
+    NodeAdmin(
+            OpenedNode opened,
+            NodeContext node,
+            NodeParts parts,
+            NodePeers peers,
+            NodeStatistics statistics,
+            NodeQueries queries) {
+        this.opened = opened;
+        this.node = node;
+        this.parts = parts;
+        this.peers = peers;
+        this.statistics = statistics;
+        this.queries = queries;
+        workers = node.executors().bounded("helenus-admin", WORKERS, QUEUE, IDLE_SECONDS);
         collector = new ClusterCollector(workers);
     }
 
-    void connect(Messenger messages) {
-        collector.connect(messages);
+    /// Creates what carries out drain, decommission and the other commands for the whole node; after [NodePeers#wire].
+    AdminService newControl(
+            LocalNode local, ViewBuildStatus viewBuilds, @Nullable ClientService clients) {
+        return new AdminService(
+                opened.options().clusterName(),
+                node.storage(),
+                opened.events()::failures,
+                local::info,
+                local.cluster(),
+                clients,
+                node.cluster(),
+                opened.agreed().membership(),
+                peers.movements(),
+                peers.internode(),
+                viewBuilds::statuses,
+                new ChangeEvents(node.coordinator()),
+                workers,
+                node.executors().virtualThreadPerTask("helenus-repair"),
+                node.wallMicros());
     }
 
-    Executor workers() {
-        return workers;
+    @Override
+    public void connect(Messenger messenger) {
+        collector.connect(messenger);
     }
 
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        Supplier<Schema> schema = node.schemas()::current;
+        ClusterOptions cluster = opened.options().cluster();
+        Transfers transfers = peers.transfers();
+        return Stream.of(
+                        AdminRoutes.of(
+                                control,
+                                schema,
+                                node.storage(),
+                                node.compactions(),
+                                statistics.metrics(),
+                                node.hints(),
+                                queries.sampling(),
+                                statistics.views()::pools,
+                                node.timer(),
+                                () -> node.wallMicros().getAsLong() / 1_000),
+                        NodeEncryption.routes(
+                                opened.environment(), opened.options(), node.storage()),
+                        opened.agreed().routes(control),
+                        new SSTableRoutes(
+                                        new TableSelection(schema, node.storage()),
+                                        node.compactions())
+                                .routes(),
+                        new LimitRoutes(
+                                        node.coordinator().replicaClient(),
+                                        cluster.timeouts(),
+                                        transfers == null ? null : transfers.throttle())
+                                .routes(),
+                        new RangeRoutes(control).routes(),
+                        new ProcessRoutes(
+                                        parts.add("GC statistics", new GcStatistics()),
+                                        cluster.seedsOtherThan(opened.agreed().self()))
+                                .routes())
+                .flatMap(Collection::stream)
+                .toList();
+    }
+
+    /// Opens the admin port with the routes of all services, if the node has one.
     void listen(
-            InetSocketAddress address,
-            IoTransport transport,
-            AdminGuard guard,
-            Collection<AdminRoute> routes,
-            NodeControl node,
-            WebApplication console)
+            NodeControl control,
+            NodeServices services,
+            NodeAccess access,
+            @Nullable ClientService clients)
             throws IOException {
+        InetSocketAddress address = opened.options().operations().adminAddress();
+        if (address == null) {
+            return;
+        }
+        RequestThreads requests = opened.threads().requests();
+        WebConsole console =
+                new WebConsole(
+                        clients == null ? () -> null : clients::handler,
+                        requests,
+                        requests.budget(),
+                        node.nanoTime());
+        List<AdminRoute> routes = services.routes(control);
         List<AdminRoute> all = new ArrayList<>(routes);
-        all.add(collector.share(routes, node));
+        all.add(collector.share(routes, control));
         AdminServer started =
                 AdminServer.start(
                         address,
-                        transport,
+                        opened.options().transport().transport(),
                         NodeThreads.factory("helenus-admin-loop"),
                         workers,
                         all,
                         console,
-                        guard,
-                        System::nanoTime);
+                        access.adminGuard(),
+                        node.nanoTime());
         server = started;
         LOG.info("Listening for administration on {}", started.address());
     }

@@ -13,64 +13,49 @@ import io.helenus.engine.schema.ChangeLogTable;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.schema.system.CompactionTables;
-import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.schemaservice.TableCompactions;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.verification.PurgeLimits;
-import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The node's compactions and their threads, which come when there is something to do and go after
 /// it. There are never more steps at a time than compactions, plus one that plans.
-public final class NodeCompaction implements AutoCloseable {
+final class NodeCompaction implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeCompaction.class);
     private static final long IDLE_SECONDS = 10;
     private static final long END_SECONDS = 30;
 
     private final CompactionOptions options;
-    private final ThreadPoolExecutor threads;
+    private final ExecutorService threads;
     private final CompactionManager manager;
     private volatile @Nullable RepairTopology topology;
 
     NodeCompaction(
             CompactionOptions options,
+            NodeEnvironment environment,
             StorageEngine storage,
-            StorageFiles files,
             ScheduledExecutorService timer,
-            LongSupplier nanoTime,
             LongSupplier wallMicros,
             TimeUuids uuids,
             OwnedTokens owned) {
         this.options = options;
-        threads =
-                new ThreadPoolExecutor(
-                        0,
-                        Integer.MAX_VALUE,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new SynchronousQueue<>(),
-                        NodeThreads.factory("helenus-compaction"));
+        LongSupplier nanoTime = environment.nanoTime();
+        threads = environment.executors().onDemand("helenus-compaction", IDLE_SECONDS);
         manager =
                 new CompactionManager(
                         storage,
-                        files,
+                        environment.files().storage(),
                         new CompactionEnvironment(
                                 threads,
                                 (work, nanos) -> {
@@ -99,7 +84,7 @@ public final class NodeCompaction implements AutoCloseable {
         return Objects.requireNonNull(topology, "topology").purgeLimits(table);
     }
 
-    public Compactions compactions() {
+    Compactions compactions() {
         return manager;
     }
 
@@ -129,44 +114,6 @@ public final class NodeCompaction implements AutoCloseable {
 
     void tick() {
         manager.tick();
-    }
-
-    /// The tables that show it.
-    ///
-    /// @param others tasks that are no compactions
-    List<VirtualTable> virtualTables(Supplier<List<CompactionTables.TaskRow>> others) {
-        return CompactionTables.tables(
-                () ->
-                        Stream.concat(
-                                        manager.running().stream()
-                                                .map(task ->
-                                                        new CompactionTables.TaskRow(
-                                                                task.keyspace(),
-                                                                task.table(),
-                                                                task.id(),
-                                                                task.completion(),
-                                                                task.kind()
-                                                                        .text()
-                                                                        .toLowerCase(Locale.ROOT),
-                                                                task.bytesDone(),
-                                                                task.files(),
-                                                                task.directory(),
-                                                                task.bytesTotal())),
-                                        others.get().stream())
-                                .toList(),
-                () ->
-                        manager.history().stream()
-                                .map(done ->
-                                        new CompactionTables.HistoryRow(
-                                                done.id(),
-                                                done.keyspace(),
-                                                done.table(),
-                                                done.completedAtMillis(),
-                                                done.bytesIn(),
-                                                done.bytesOut(),
-                                                done.rowsMerged(),
-                                                done.properties()))
-                                .toList());
     }
 
     @Override

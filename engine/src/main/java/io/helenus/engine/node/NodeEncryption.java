@@ -48,7 +48,9 @@ final class NodeEncryption {
                 ArchiveDirectory.links(options.dataDirectory().resolve(ArchiveDirectory.NAME)));
     }
 
-    static List<AdminRoute> routes(NodeFiles files, NodeOptions options, StorageEngine engine) {
+    static List<AdminRoute> routes(
+            NodeEnvironment environment, NodeOptions options, StorageEngine engine) {
+        NodeFiles files = environment.files();
         EncryptionAtRest installed = files.encryption();
         NodeLocation location = files.location();
         return new EncryptionRoutes(
@@ -60,7 +62,7 @@ final class NodeEncryption {
                                         : location.storedKeyUses(),
                         engine,
                         options.operations().roomBytesMin(),
-                        task -> NodeThreads.factory("helenus-reencrypt").newThread(task).start())
+                        environment.executors().threadPerTask("helenus-reencrypt"))
                 .routes();
     }
 }

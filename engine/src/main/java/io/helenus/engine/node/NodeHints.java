@@ -8,13 +8,16 @@ import io.helenus.engine.hints.Hints;
 import io.helenus.engine.hints.HintsEnvironment;
 import io.helenus.engine.hints.HintsOptions;
 import io.helenus.engine.hints.PendingHints;
-import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.node.service.NodeParts;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.replica.HintSink;
 import io.helenus.engine.schema.system.PendingHintsTable;
-import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -23,25 +26,22 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's [Hints], with a thread of their own that is there while it has something to do. The log says
-/// who belongs to the cluster, gossip which addresses are up, each on a thread of its own and in any order;
-/// hints want to know which hosts are.
-final class NodeHints implements GossipListener, HintSink, AutoCloseable {
+/// Wires hinted handoff, and tells [Hints] which hosts are up. That combines membership from the metadata log with the
+/// liveness of addresses from gossip, which arrive on different threads and in any order.
+final class NodeHints implements GossipListener, HintSink, NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(NodeHints.class);
     private static final long IDLE_SECONDS = 30;
     private static final long END_SECONDS = 30;
 
-    private final ThreadPoolExecutor owner;
+    private final ExecutorService owner;
     private final Hints hints;
     private final ClusterMetadata cluster;
     private final LongSupplier wallMicros;
@@ -51,39 +51,43 @@ final class NodeHints implements GossipListener, HintSink, AutoCloseable {
     private boolean isSelfUp; // guarded by this
 
     private NodeHints(
-            ThreadPoolExecutor owner,
-            Hints hints,
-            ClusterMetadata cluster,
-            LongSupplier wallMicros) {
+            ExecutorService owner, Hints hints, ClusterMetadata cluster, LongSupplier wallMicros) {
         this.owner = owner;
         this.hints = hints;
         this.cluster = cluster;
         this.wallMicros = wallMicros;
     }
 
-    /// @throws IOException if the directory of hints cannot be read
-    static NodeHints open(
-            HintsOptions options,
-            StorageFiles files,
-            Timer timer,
-            LongSupplier nanoTime,
-            LongSupplier wallMicros,
-            RandomGenerator random,
-            ClusterMetadata cluster)
-            throws IOException {
-        ThreadPoolExecutor owner =
-                new ThreadPoolExecutor(
-                        1,
-                        1,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        NodeThreads.factory("helenus-hints"));
-        owner.allowCoreThreadTimeOut(true);
+    /// @param parts takes the lock of a hints directory that lies outside the node's other directories
+    /// @throws IOException if the hints directory cannot be used
+    static NodeHints open(OpenedNode opened, NodeParts parts) throws IOException {
+        NodeOptions options = opened.options();
+        NodeEnvironment environment = opened.environment();
+        HintsOptions configured = options.cluster().hints();
+        Path directory = options.dataDirectory().resolve(configured.directory()).normalize();
+        boolean isLocked =
+                directory.startsWith(options.dataDirectory().normalize())
+                        || directory.equals(options.commitLog().directory().normalize());
+        if (!isLocked) {
+            DataDirectory.requireNotWithinAnother(directory, options.dataDirectory());
+            parts.add("hints directory", DataDirectory.open(directory));
+        }
+        ClusterMetadata cluster = opened.agreed().service();
+        LongSupplier wallMicros = opened.wallMicros();
+        ExecutorService owner =
+                environment
+                        .executors()
+                        .bounded("helenus-hints", 1, Integer.MAX_VALUE, IDLE_SECONDS);
         Hints hints =
                 Hints.open(
-                        options,
-                        new HintsEnvironment(files, owner, timer, nanoTime, wallMicros, random),
+                        configured.in(directory),
+                        new HintsEnvironment(
+                                environment.files().storage(),
+                                owner,
+                                opened.timer(),
+                                environment.nanoTime(),
+                                wallMicros,
+                                environment.random()),
                         new Members(cluster));
         NodeHints made = new NodeHints(owner, hints, cluster, wallMicros);
         ClusterState known = cluster.current();
@@ -130,8 +134,12 @@ final class NodeHints implements GossipListener, HintSink, AutoCloseable {
         return hints.forceAll(sinceNanos);
     }
 
-    /// Of `system_views.pending_hints`.
-    List<PendingHintsTable.Row> rows() {
+    @Override
+    public List<VirtualTable> virtualTables() {
+        return List.of(new PendingHintsTable(this::rows));
+    }
+
+    private List<PendingHintsTable.Row> rows() {
         ClusterState known = cluster.current();
         return hints.pending().stream().map(kept -> row(known, kept)).toList();
     }

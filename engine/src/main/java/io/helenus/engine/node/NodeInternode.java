@@ -22,7 +22,7 @@ import io.helenus.engine.messaging.connection.HostDirectory;
 import io.helenus.engine.messaging.connection.InternodeServer;
 import io.helenus.engine.messaging.connection.NettyTransport;
 import io.helenus.engine.messaging.connection.Sockets;
-import io.helenus.engine.node.NodeThreads.ReportingScheduler;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.streaming.StreamService;
 import io.helenus.engine.topology.JoinPreparation;
 import io.helenus.engine.topology.TopologyChangeDriver;
@@ -45,7 +45,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -83,10 +83,10 @@ final class NodeInternode implements Internode, AutoCloseable {
     private final LongSupplier wallMicros;
     private final RandomGenerator random;
     private final Consumer<Messenger> requests;
-    private final ScheduledThreadPoolExecutor owner;
+    private final ScheduledExecutorService owner;
     private final Timer timer;
     private final SeedResolver seeds;
-    private final ScheduledThreadPoolExecutor resolving;
+    private final ScheduledExecutorService resolving;
     private final PeerDirectory peers;
     private @Nullable InternodeServer server; // guarded by this
     private volatile @Nullable NettyTransport transport; // made under a lock on this
@@ -101,26 +101,24 @@ final class NodeInternode implements Internode, AutoCloseable {
             Identity identity,
             ClusterOptions options,
             NodeMetadata agreed,
-            NodeFiles.Metadata metadata,
+            NodeEnvironment environment,
             Path directory,
-            LongSupplier nanoTime,
             LongSupplier wallMicros,
-            RandomGenerator random,
             List<GossipListener> listeners,
             Consumer<Messenger> requests) {
         this.identity = identity;
         this.options = options;
         this.agreed = agreed;
-        this.metadata = metadata;
+        metadata = environment.files().metadata();
         this.directory = directory;
-        this.nanoTime = nanoTime;
+        nanoTime = environment.nanoTime();
         this.wallMicros = wallMicros;
-        this.random = random;
+        random = environment.random();
         this.requests = requests;
-        owner = new ReportingScheduler(NodeThreads.factory("helenus-gossip"));
+        owner = environment.executors().scheduler("helenus-gossip");
         timer = NodeThreads.timer(owner);
         seeds = new SeedResolver(options.seeds(), options.seedNames(), identity.self());
-        resolving = new ReportingScheduler(NodeThreads.factory("helenus-seeds"));
+        resolving = environment.executors().scheduler("helenus-seeds");
         peers =
                 new PeerDirectory(
                         identity.hostId(),

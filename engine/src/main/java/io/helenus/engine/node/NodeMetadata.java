@@ -9,7 +9,6 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.MembershipChange;
 import io.helenus.engine.cluster.NodeState;
-import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.identity.AddressAnnouncer;
 import io.helenus.engine.cluster.metadata.ClusterListener;
@@ -27,7 +26,8 @@ import io.helenus.engine.metadatalog.MetadataRecord;
 import io.helenus.engine.metadatalog.NodeIdentity;
 import io.helenus.engine.metadatalog.RestoreDetector;
 import io.helenus.engine.metadatalog.SchemaStore;
-import io.helenus.engine.node.NodeThreads.ReportingScheduler;
+import io.helenus.engine.node.threads.ExecutorFactory;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schemaservice.LocalMetadata;
 import io.helenus.engine.topology.JoinPreparation;
@@ -37,23 +37,17 @@ import io.helenus.engine.topology.Rebuild;
 import io.helenus.engine.topology.TopologyChangeDriver;
 import io.helenus.engine.topology.TopologyOperator;
 import io.helenus.gossip.Endpoint;
-import io.helenus.gossip.Location;
-import io.helenus.gossip.ring.Member;
-import io.helenus.gossip.ring.Ring;
-import io.helenus.gossip.ring.TokenAllocator;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -65,9 +59,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The node's part in what its cluster agrees on: its metadata log with the threads that look after it,
-/// who the node is, and its way into the cluster. Any thread; what begins and what enters waits, and is for
-/// the thread that starts the node.
+/// Wires the cluster metadata: the metadata log with its threads, and this node's way into the cluster. Any thread; the
+/// methods that wait are for the thread that starts the node.
 final class NodeMetadata implements LocalMetadata, AutoCloseable {
     /// Where the metadata is, in the data directory.
     static final String DIRECTORY = "metadata";
@@ -84,11 +77,11 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     private final JoinMarker joinMarker;
     private final MetadataHistory history;
     private final NodeIdentity identity;
-    private final RandomGenerator random;
-    private final ScheduledThreadPoolExecutor owner;
+    private final ScheduledExecutorService owner;
     private final Timer timer;
-    private final ThreadPoolExecutor applier;
+    private final ExecutorService applier;
     private final MetadataService service;
+    private final LocalMember member;
     private final TopologyChangeDriver steps;
     private final Membership membership;
     private final Rebuild rebuild;
@@ -96,7 +89,6 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     private final RestoreGuard restoreGuard;
     private final AddressAnnouncer announcer;
     private final CompletableFuture<@Nullable ClusterState> stopped = new CompletableFuture<>();
-    private volatile @Nullable InetSocketAddress serving; // clients
     private volatile @Nullable String dataRefusal;
 
     private NodeMetadata(
@@ -106,25 +98,18 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             MetadataHistory history,
             NodeIdentity identity,
             List<TableSchema> views,
-            LongSupplier nanoTime,
-            RandomGenerator random) {
+            NodeEnvironment environment) {
         this.options = options;
         this.log = log;
         this.history = history;
         this.identity = identity;
-        this.random = random;
+        RandomGenerator random = environment.random();
+        LongSupplier nanoTime = environment.nanoTime();
+        ExecutorFactory executors = environment.executors();
         joinMarker = new JoinMarker(files);
-        owner = new ReportingScheduler(NodeThreads.factory("helenus-metadata"));
-        owner.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+        owner = executors.scheduler("helenus-metadata");
         timer = NodeThreads.timer(owner);
-        applier =
-                new ThreadPoolExecutor(
-                        1,
-                        1,
-                        0,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        NodeThreads.factory("helenus-metadata-apply"));
+        applier = executors.bounded("helenus-metadata-apply", 1, Integer.MAX_VALUE, 0);
         service =
                 new MetadataService(
                         log,
@@ -133,13 +118,14 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         views,
                         options.cluster().agreement(),
                         new MetadataEnvironment(owner, applier, timer, nanoTime, random));
+        member = new LocalMember(options, identity, service, random);
         servingStop = new ServingStop(files, this::leaveLog, options.operations().death());
         service.whenForked(servingStop::stopAndBlockRestart);
         restoreGuard =
                 new RestoreGuard(
                         new RestoreDetector(options.dataDirectory().resolve(DIRECTORY), files),
                         service);
-        announcer = new AddressAnnouncer(service, this::joining, timer, servingStop::stop);
+        announcer = new AddressAnnouncer(service, member::joining, timer, servingStop::stop);
         steps = new TopologyChangeDriver(service, timer, nanoTime, options.cluster().timeouts());
         membership =
                 new Membership(
@@ -147,11 +133,12 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         MembershipChange.join(
                                 identity.hostId(),
                                 state ->
-                                        ClusterPlans.register(joining(), options.tokens(), random)
+                                        ClusterPlans.register(
+                                                        member.joining(), options.tokens(), random)
                                                 .plan(state)),
                         steps,
                         timer,
-                        NodeThreads.virtualThreadPerTask("helenus-membership"),
+                        executors.virtualThreadPerTask("helenus-membership"),
                         service::isUp);
         rebuild =
                 new Rebuild(
@@ -159,7 +146,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         membership::openFetch,
                         files,
                         service::isUp,
-                        NodeThreads.virtualThreadPerTask("helenus-rebuild"));
+                        executors.virtualThreadPerTask("helenus-rebuild"));
     }
 
     private void leaveLog() {
@@ -185,22 +172,18 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     ///
     /// @throws IOException if the directory cannot be read or is of another cluster
     static NodeMetadata open(
-            NodeOptions options,
-            NodeFiles.Metadata files,
-            List<TableSchema> views,
-            LongSupplier nanoTime,
-            RandomGenerator random)
+            NodeOptions options, NodeEnvironment environment, List<TableSchema> views)
             throws IOException {
-        MetadataFiles directory = files.in(options.dataDirectory().resolve(DIRECTORY));
+        RandomGenerator random = environment.random();
+        MetadataFiles directory =
+                environment.files().metadata().in(options.dataDirectory().resolve(DIRECTORY));
         ServingStop.requireUnblocked(directory);
         MetadataLog log = MetadataLog.open(directory, random);
         NodeMetadata made = null;
         try {
             MetadataHistory history = new MetadataHistory(log, views);
-            NodeIdentity identity = identity(history.identity(), options, random);
-            made =
-                    new NodeMetadata(
-                            options, directory, log, history, identity, views, nanoTime, random);
+            NodeIdentity identity = LocalMember.identity(history.identity(), options, random);
+            made = new NodeMetadata(options, directory, log, history, identity, views, environment);
             made.begin();
             return made;
         } catch (IOException | RuntimeException e) {
@@ -213,33 +196,12 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         }
     }
 
-    private static NodeIdentity identity(
-            @Nullable NodeIdentity known, NodeOptions options, RandomGenerator random)
-            throws IOException {
-        if (known == null) {
-            UUID hostId =
-                    new UUID(
-                            random.nextLong() & 0xFFFFFFFFFFFF0FFFL | 0x4000L,
-                            random.nextLong() & 0x3FFFFFFFFFFFFFFFL | 0x8000000000000000L);
-            return new NodeIdentity(hostId, options.clusterName(), List.of());
-        }
-        if (!known.clusterName().equals(options.clusterName())) {
-            throw new IOException(
-                    "Data directory %s belongs to cluster '%s', not to '%s'"
-                            .formatted(
-                                    options.dataDirectory(),
-                                    known.clusterName(),
-                                    options.clusterName()));
-        }
-        return known;
-    }
-
     private void begin() throws IOException {
         boolean wasAlone = !identity.tokens().isEmpty(); // of a release in which all nodes were
         if (!history.agreed().isEmpty()) {
             service.restore(history);
             requireNode();
-            requireSameLocation();
+            member.requireSameLocation();
             restoreGuard.check();
             if (!joinMarker.isSet() && service.state().nodes().size() == 1) {
                 updateAddresses();
@@ -301,27 +263,12 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         return servingStop;
     }
 
-    private void requireSameLocation() throws IOException {
-        ClusterNode known = service.state().node(identity.hostId());
-        if (known != null && !known.location().equals(location())) {
-            throw new IOException(
-                    ("This node is in data centre %s, rack %s, and cannot move to data centre %s, rack %s"
-                                    + " (data_center, rack, --dc, --rack): its replicas would not be where"
-                                    + " they belong. Start it with its registered values, or remove"
-                                    + " it from the cluster and add it again with an empty directory")
-                            .formatted(
-                                    known.location().dataCenter(),
-                                    known.location().rack(),
-                                    location().dataCenter(),
-                                    location().rack()));
-        }
-    }
-
     /// Of a cluster of one; what nobody needs to know is not written.
     private void updateAddresses() throws IOException {
         ClusterNode known = service.state().node(identity.hostId());
-        if (known != null && !joining().equals(joining(known))) {
-            Outcome outcome = await(service.propose(ClusterPlans.update(joining())), WAIT_SECONDS);
+        if (known != null && !member.joining().equals(member.joining(known))) {
+            Outcome outcome =
+                    await(service.propose(ClusterPlans.update(member.joining())), WAIT_SECONDS);
             if (!(outcome instanceof Outcome.Committed)) {
                 throw new IOException(outcome.told("This node's addresses cannot be changed"));
             }
@@ -351,27 +298,10 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                             .formatted(replaced));
         }
         joinMarker.clear();
-        ClusterNode first = joining().withTokens(firstTokens());
+        ClusterNode first = member.joining().withTokens(member.firstTokens());
         ClusterState state =
                 ClusterState.ofSingleNode(options.clusterName(), first, history.schema());
         var _ = await(service.create(state, nanos(WAIT_SECONDS)), WAIT_SECONDS);
-    }
-
-    private List<Long> firstTokens() {
-        if (!identity.tokens().isEmpty()) {
-            return identity.tokens();
-        }
-        if (!options.tokens().isEmpty()) {
-            return options.tokens();
-        }
-        long[] tokens =
-                TokenAllocator.allocate(
-                        Ring.builder().build(),
-                        new Member(identity.hostId(), self(), location()),
-                        options.tokenCount(),
-                        options.cluster().membership().allocationFactor(),
-                        random);
-        return Arrays.stream(tokens).boxed().toList();
     }
 
     // ---- who the node is
@@ -387,10 +317,6 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
 
     Endpoint self() {
         return Endpoint.of(options.addressForNodes());
-    }
-
-    private Location location() {
-        return new Location(options.datacenter(), options.rack());
     }
 
     /// Tokens that this node owns, or will own.
@@ -422,37 +348,6 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         return !cluster.seedNames().isEmpty()
                 || cluster.seeds().stream().anyMatch(seed -> state == null || !seed.equals(self()))
                 || (state != null && (state.nodes().size() > 1 || joinMarker.isSet()));
-    }
-
-    private ClusterPlans.Joining joining() {
-        ClusterState state = service.current();
-        ClusterNode known = state == null ? null : state.node(identity.hostId());
-        InetSocketAddress listening = serving;
-        InetSocketAddress clients = listening != null ? listening : options.nativeAddress();
-        Endpoint told =
-                clients == null
-                        ? Endpoint.of(options.addressForNodes().getAddress().getAddress(), 0)
-                        : Endpoint.of(options.addressForClients(clients));
-        if (told.port() == 0 && known != null) { // the port is known when it listens
-            told = Endpoint.of(told.address().getAddress(), known.nativeEndpoint().port());
-        }
-        return joining(self(), told, location(), Release.CURRENT.text());
-    }
-
-    private ClusterPlans.Joining joining(ClusterNode known) {
-        return joining(known.endpoint(), known.nativeEndpoint(), known.location(), known.release());
-    }
-
-    private ClusterPlans.Joining joining(
-            Endpoint nodes, Endpoint clients, Location location, String release) {
-        return new ClusterPlans.Joining(
-                identity.hostId(),
-                nodes,
-                clients,
-                location,
-                release,
-                options.tokenCount(),
-                options.cluster().membership().allocationFactor());
     }
 
     // ---- into the cluster
@@ -502,7 +397,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         UUID hostId = identity.hostId();
         UUID dead =
                 service.state().node(hostId) == null && joinMarker.isSet()
-                        ? new JoinPreparation(service, joining(), gossip)
+                        ? new JoinPreparation(service, member.joining(), gossip)
                                 .run(options.cluster().membership().replaceAddress())
                         : null;
         ClusterState present =
@@ -524,7 +419,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         if (dead == null) {
             membership.enter();
         } else {
-            membership.replace(joining(), dead);
+            membership.replace(member.joining(), dead);
         }
     }
 
@@ -566,7 +461,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
 
     /// Clients are served at this address.
     void serving(@Nullable InetSocketAddress address) {
-        serving = address;
+        member.serving(address);
         ClusterState state = service.current();
         if (state != null && state.nodes().size() > 1) {
             announcer.announce();

@@ -4,6 +4,7 @@ import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.audit.AuditOptions;
 import io.helenus.engine.auth.AuthorizerOptions;
 import io.helenus.engine.authentication.AuthenticationOptions;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.tls.TlsOptions;
 import io.helenus.engine.transport.TransportOptions;
 import java.net.InetAddress;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a node is told at its start.
+/// The configuration of a node.
 ///
 /// @param dataDirectory its own alone
 /// @param commitLog where and how writes are logged; the position to start after is set by the node
@@ -57,8 +58,39 @@ public record NodeOptions(
         tokens = List.copyOf(tokens);
     }
 
+    /// @param nativeAddress where it listens for clients, which an embedding program chooses apart from the settings
+    /// @param death ends the process, for the failure policy `die`
+    public static NodeOptions of(
+            Settings settings, @Nullable InetSocketAddress nativeAddress, Runnable death) {
+        return new NodeOptions(
+                settings.clusterName(),
+                settings.dataCenter(),
+                settings.rack(),
+                settings.dataDirectory(),
+                settings.commitLog(),
+                settings.commitLogIgnoreReplayErrors(),
+                settings.listenAddress(),
+                settings.storagePort(),
+                nativeAddress,
+                settings.transport(),
+                settings.numTokens(),
+                settings.initialTokens(),
+                settings.memtableBytes(),
+                settings.blockCacheBytes(),
+                settings.concurrentReads(),
+                settings.concurrentReadsQueue(),
+                settings.preparedStatementsMax(),
+                OperationsOptions.of(settings, death),
+                ClusterOptions.of(settings, nativeAddress),
+                settings.clientTls(),
+                settings.internodeTls(),
+                settings.authentication(),
+                settings.authorization(),
+                settings.audit());
+    }
+
     /// Where other nodes reach it.
-    InetSocketAddress addressForNodes() {
+    public InetSocketAddress addressForNodes() {
         InetAddress told = cluster.broadcast().nodes();
         return new InetSocketAddress(told == null ? listenAddress : told, storagePort);
     }
@@ -66,7 +98,7 @@ public record NodeOptions(
     /// Where clients reach it.
     ///
     /// @param listening where it listens for them
-    InetSocketAddress addressForClients(InetSocketAddress listening) {
+    public InetSocketAddress addressForClients(InetSocketAddress listening) {
         InetAddress told = cluster.broadcast().clients();
         InetAddress address = told == null ? listening.getAddress() : told;
         return new InetSocketAddress(

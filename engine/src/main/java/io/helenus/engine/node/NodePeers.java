@@ -1,10 +1,22 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.NodeControl;
+import io.helenus.engine.admin.StreamRoutes;
+import io.helenus.engine.admin.service.ViewBuildStatus;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.messaging.connection.InternodeTls;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeParts;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.tables.LocalNode;
+import io.helenus.engine.node.tables.PeerTableSource;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.repair.service.RepairService;
+import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.streaming.StreamSecurity;
 import io.helenus.engine.topology.RangeMovements;
 import io.helenus.engine.topology.ReplicationChangeDriver;
@@ -14,73 +26,139 @@ import io.helenus.engine.transfer.Transfers;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Wires what connects a node with other nodes: internode messaging, streaming and the storage port. None of it exists if
 /// that port is disabled. Wired by the thread that starts the node; the accessors are for any thread.
-final class NodePeers {
+final class NodePeers implements NodeService {
+    private static final long STREAMING_IDLE_SECONDS = 60;
     private static final long STREAMING_END_SECONDS = 5;
 
+    private final OpenedNode opened;
     private final NodeOptions options;
-    private final NodeFiles files;
     private final NodeParts parts;
-    private final LongSupplier nanoTime;
+    private final NodePorts ports;
+    private boolean isAlone = true;
     private volatile @Nullable RangeMovements movements;
     private volatile @Nullable NodeInternode internode;
 
-    NodePeers(NodeOptions options, NodeFiles files, NodeParts parts, LongSupplier nanoTime) {
-        this.options = options;
-        this.files = files;
+    NodePeers(OpenedNode opened, NodeParts parts, NodePorts ports) {
+        this.opened = opened;
         this.parts = parts;
-        this.nanoTime = nanoTime;
+        this.ports = ports;
+        options = opened.options();
     }
 
-    /// Nothing runs yet.
+    /// Creates messaging and streaming. Nothing runs before [#listen].
     ///
-    /// @param systemMicros the machine's clock
-    /// @param whenConnected registers the verbs of the node's other components
+    /// @param listeners are notified when gossip finds a node up or down
+    /// @param whenConnected registers the verbs of the services
     void wire(
-            OpenedNode opened,
-            Coordinator coordinator,
-            NodeHints handoff,
+            NodeContext node,
+            LocalNode local,
+            ViewBuildStatus viewBuilds,
             RepairService repairs,
-            NodeInternode.Identity identity,
-            LongSupplier systemMicros,
             List<GossipListener> listeners,
             Consumer<Messenger> whenConnected)
             throws IOException {
         NodeMetadata agreed = opened.agreed();
-        RangeMovements moves = newMovements(opened, coordinator);
-        agreed.membership().movesRowsWith(moves, () -> coordinator.handOver(handoff.hints()));
-        NodeInternode made =
+        if (options.storagePort() == 0) {
+            if (agreed.hasOthers()) {
+                throw new IOException("A node in a cluster needs a storage_port, but it is 0");
+            }
+            return;
+        }
+        List<GossipListener> allListeners =
+                new ArrayList<>(List.of(local.peerFacts(), newClusterEvents(node)));
+        allListeners.addAll(listeners);
+        NodeInternode.Identity identity = newIdentity(node, local, viewBuilds);
+        Coordinator coordinator = node.coordinator();
+        RangeMovements moves = newMovements(node);
+        agreed.membership().movesRowsWith(moves, () -> coordinator.handOver(node.hints()));
+        internode =
                 new NodeInternode(
                         identity,
                         options.cluster(),
                         agreed,
-                        files.metadata(),
+                        opened.environment(),
                         OpenedNode.metadataDirectory(options),
-                        nanoTime,
-                        systemMicros,
-                        opened.random(),
-                        listeners,
+                        opened.clock()::systemMicros,
+                        List.copyOf(allListeners),
                         messages -> {
                             coordinator.connect(messages);
                             whenConnected.accept(messages);
-                            repairs.connect(messages);
                             if (opened.archive() != null) {
                                 opened.archive().clusterSync().connect(messages, this::isUp);
                             }
-                            handoff.hints().deliverWith(coordinator::deliver);
+                            node.hints().deliverWith(coordinator::deliver);
                             moves.fetcher().compareWith(repairs::pull);
                             moves.connect(messages, this::isUp);
                         });
-        internode = made;
+        driveReplicationChanges(moves);
+        isAlone = !agreed.hasOthers();
+    }
+
+    private ClusterEvents newClusterEvents(NodeContext node) {
+        ClusterEvents events = new ClusterEvents(node.schemas().hostId(), ports::publish);
+        ClusterState known = node.cluster().current();
+        if (known != null) {
+            events.changed(known);
+        }
+        node.cluster().addListener((_, after) -> events.changed(after));
+        return events;
+    }
+
+    private NodeInternode.Identity newIdentity(
+            NodeContext node, LocalNode local, ViewBuildStatus viewBuilds) {
+        return new NodeInternode.Identity(
+                options.clusterName(),
+                LocalNode.PARTITIONER,
+                Endpoint.of(options.addressForNodes()),
+                node.schemas().hostId(),
+                new NodeGossip(
+                        local::info,
+                        node.cluster()::epoch,
+                        node.storage(),
+                        local::isServingClients,
+                        viewBuilds::unbuilt,
+                        node.nanoTime()));
+    }
+
+    private RangeMovements newMovements(NodeContext node) throws IOException {
+        ExecutorService workers =
+                node.executors().onDemand("helenus-transfer", STREAMING_IDLE_SECONDS);
+        parts.add(
+                "streaming threads",
+                () -> {
+                    workers.shutdown();
+                    NodeThreads.awaitEnd(workers, STREAMING_END_SECONDS);
+                });
+        StreamingServices streaming =
+                new StreamingServices(
+                        new TransferEnvironment(
+                                node.cluster(),
+                                node.storage(),
+                                workers,
+                                node.timer(),
+                                node.nanoTime(),
+                                options.cluster().timeouts(),
+                                options.cluster().streamBytesPerSecond(),
+                                options.operations().roomBytesMin()),
+                        node.coordinator().sync(),
+                        node.compactions(),
+                        node.metadataFiles());
+        node.cluster().addListener(parts.add("streaming", streaming));
+        movements = streaming.movements();
+        return streaming.movements();
+    }
+
+    private void driveReplicationChanges(RangeMovements moves) {
+        NodeMetadata agreed = opened.agreed();
         ReplicationChangeDriver relocations =
                 new ReplicationChangeDriver(
                         agreed.service(),
@@ -96,69 +174,45 @@ final class NodePeers {
         }
     }
 
-    private RangeMovements newMovements(OpenedNode opened, Coordinator coordinator)
-            throws IOException {
-        ExecutorService workers =
-                Executors.newCachedThreadPool(NodeThreads.factory("helenus-transfer"));
-        parts.add(
-                "streaming threads",
-                () -> {
-                    workers.shutdown();
-                    NodeThreads.awaitEnd(workers, STREAMING_END_SECONDS);
-                });
-        StreamingServices streaming =
-                new StreamingServices(
-                        new TransferEnvironment(
-                                opened.agreed().service(),
-                                opened.stored().engine(),
-                                workers,
-                                NodeThreads.timer(opened.threads().ticks()),
-                                nanoTime,
-                                options.cluster().timeouts(),
-                                options.cluster().streamBytesPerSecond(),
-                                options.operations().roomBytesMin()),
-                        coordinator.sync(),
-                        opened.compacting().compactions(),
-                        files.metadata().in(OpenedNode.metadataDirectory(options)));
-        opened.agreed().service().addListener(parts.add("streaming", streaming));
-        movements = streaming.movements();
-        return streaming.movements();
+    /// Whether the node had no others to look for when it was wired.
+    boolean isAlone() {
+        return isAlone;
     }
 
     /// Opens the storage port, if there is one, and looks for the seeds.
-    void listen(
-            OpenedNode opened,
-            Coordinator coordinator,
-            NodeLoops loops,
-            NodeTls tls,
-            StreamSecurity security)
-            throws IOException {
+    void listen(NodeContext node, StreamSecurity security) throws IOException {
         NodeInternode others = internode;
         if (others != null) {
             NodeStreams streams =
-                    parts.add(
-                            "streams",
-                            new NodeStreams(
-                                    opened.definitions(),
-                                    opened.stored().engine(),
-                                    opened.agreed().service(),
-                                    coordinator,
-                                    this::isUp,
-                                    Objects.requireNonNull(movements)::dropsStaleRows,
-                                    security,
-                                    options.operations().roomBytesMin(),
-                                    nanoTime));
-            parts.add("replica request handlers", loops::await);
+                    new NodeStreams(
+                            node,
+                            Objects.requireNonNull(movements)::dropsStaleRows,
+                            security,
+                            options.operations().roomBytesMin());
+            parts.add("streams", streams);
+            parts.add("replica request handlers", ports.loops()::await);
             parts.add("messages", others);
+            InternodeTls tls =
+                    ports.tls()
+                            .internode(
+                                    options.addressForNodes().getAddress(),
+                                    node.cluster()::current);
             others.listen(
                     new InetSocketAddress(options.listenAddress(), options.storagePort()),
-                    loops.sockets(
-                            tls.internode(
-                                    options.addressForNodes().getAddress(),
-                                    opened.agreed().service()::current)),
+                    ports.loops().sockets(tls),
                     streams::accept);
             others.discover();
         }
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        return new StreamRoutes(transfers()).routes();
+    }
+
+    @Override
+    public List<VirtualTable> virtualTables() {
+        return new PeerTableSource(this::internode, opened.agreed().service()::state).tables();
     }
 
     @Nullable NodeInternode internode() {

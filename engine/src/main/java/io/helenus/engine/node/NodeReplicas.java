@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.node.threads.RequestThreads;
 import io.helenus.engine.placement.ClusterEpochs;
 import io.helenus.engine.placement.ClusterReplicas;
 import io.helenus.engine.placement.PlacementUpdater;

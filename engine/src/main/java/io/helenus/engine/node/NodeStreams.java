@@ -4,6 +4,8 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.coordinator.ChangeEvents;
 import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
@@ -17,10 +19,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.netty.channel.ChannelPipeline;
 import java.io.IOException;
 import java.util.UUID;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.concurrent.ExecutorService;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,36 +36,25 @@ final class NodeStreams implements StreamTables, AutoCloseable {
     private final Predicate<Endpoint> isUp;
     private final Predicate<String> dropsStaleRows;
     private final long roomBytesMin;
-    private final ThreadPoolExecutor workers;
+    private final ExecutorService workers;
     private final StreamService service;
 
     NodeStreams(
-            SchemaAuthority schemas,
-            StorageEngine storage,
-            ClusterMetadata cluster,
-            Coordinator coordinator,
-            Predicate<Endpoint> isUp,
+            NodeContext node,
             Predicate<String> dropsStaleRows,
             StreamSecurity security,
-            long roomBytesMin,
-            LongSupplier nanoTime) {
-        this.schemas = schemas;
-        this.storage = storage;
-        this.cluster = cluster;
-        this.coordinator = coordinator;
-        this.isUp = isUp;
+            long roomBytesMin) {
+        schemas = node.schemas();
+        storage = node.storage();
+        cluster = node.cluster();
+        coordinator = node.coordinator();
+        isUp = node.isUp();
         this.dropsStaleRows = dropsStaleRows;
         this.roomBytesMin = roomBytesMin;
         workers =
-                new ThreadPoolExecutor(
-                        WORKERS,
-                        WORKERS,
-                        IDLE_SECONDS,
-                        TimeUnit.SECONDS,
-                        new LinkedBlockingQueue<>(),
-                        NodeThreads.factory("helenus-stream"));
-        workers.allowCoreThreadTimeOut(true);
-        service = new StreamService(this, security, workers, nanoTime);
+                node.executors()
+                        .bounded("helenus-stream", WORKERS, Integer.MAX_VALUE, IDLE_SECONDS);
+        service = new StreamService(this, security, workers, node.nanoTime());
     }
 
     /// Takes over a connection on which files come. On its event loop.

@@ -5,7 +5,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.LogLimiter;
 import io.helenus.engine.messaging.connection.InternodeTls;
-import io.helenus.engine.node.NodeThreads.ReportingScheduler;
+import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.tls.KeyStoreSource;
 import io.helenus.engine.tls.PeerVerifier;
 import io.helenus.engine.tls.TlsContexts;
@@ -33,20 +33,20 @@ final class NodeTls implements AutoCloseable {
     private static final long POLL_SECONDS = 2;
 
     private final LongSupplier nanoTime;
+    private final ExecutorFactory executors;
     private final List<TlsContexts> enabled = new ArrayList<>();
     private final @Nullable TlsContexts clients;
     private final @Nullable TlsContexts nodes;
     private final @Nullable ScheduledExecutorService poller;
 
     /// @throws TlsException if a store is unusable
-    NodeTls(TlsOptions forClients, TlsOptions forNodes, LongSupplier nanoTime) throws TlsException {
-        this.nanoTime = nanoTime;
+    NodeTls(TlsOptions forClients, TlsOptions forNodes, NodeEnvironment environment)
+            throws TlsException {
+        nanoTime = environment.nanoTime();
+        executors = environment.executors();
         clients = load(forClients);
         nodes = load(forNodes);
-        poller =
-                enabled.isEmpty()
-                        ? null
-                        : new ReportingScheduler(NodeThreads.factory("helenus-tls"));
+        poller = enabled.isEmpty() ? null : executors.scheduler("helenus-tls");
         if (poller != null) {
             var _ =
                     poller.scheduleWithFixedDelay(
@@ -94,7 +94,7 @@ final class NodeTls implements AutoCloseable {
         PeerVerifier verifier =
                 new PeerVerifier(
                         options,
-                        NodeThreads.virtualThreadPerTask("helenus-tls-lookup"),
+                        executors.virtualThreadPerTask("helenus-tls-lookup"),
                         System::currentTimeMillis);
         verifier.verify(
                 nodes.certificate(),

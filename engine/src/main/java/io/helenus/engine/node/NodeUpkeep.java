@@ -4,6 +4,7 @@ import io.helenus.engine.clock.ClockWatch;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.node.backup.NodeColdStorage;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;

@@ -1,19 +1,30 @@
 package io.helenus.engine.node;
 
 import io.helenus.cql.CqlParser;
+import io.helenus.engine.budget.RequestBudget;
+import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
 import io.helenus.engine.encryption.EncryptionAtRest;
 import io.helenus.engine.encryption.KeyUsage;
 import io.helenus.engine.fairness.SchedulerEnvironment;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.fairness.SystemCpuLoad;
+import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.MetadataLog;
+import io.helenus.engine.metrics.registry.MetricRegistry;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeLocation;
 import io.helenus.engine.node.log.StorageLog;
-import io.helenus.engine.node.monitoring.NodeMonitoring;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeParts;
+import io.helenus.engine.node.tables.NodeCatalog;
 import io.helenus.engine.node.tables.NodeVirtualTables;
+import io.helenus.engine.node.threads.ExecutorFactory;
+import io.helenus.engine.node.threads.NodeLoops;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.query.FunctionDefinitions;
 import io.helenus.engine.query.plan.ViewWhere;
 import io.helenus.engine.query.value.TimeUuids;
@@ -21,24 +32,31 @@ import io.helenus.engine.schemaservice.SchemaService;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.engine.topology.TableOwnership;
-import io.helenus.engine.transport.EventSink;
 import io.helenus.engine.udf.FunctionRuntime;
+import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Random;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A node when all that is on disk has been read, and before anybody is served.
+/// The first phase of a node's start: its metadata and tables are open and its commit log is replayed, but it serves no
+/// requests yet.
 ///
-/// @param timestamps latest that this node has given
-/// @param prepared statements of before
+/// @param metadataFiles the directory of the metadata log and of other small persistent state
+/// @param timestamps the latest write timestamp that this node has issued
+/// @param prepared the statements that were prepared before the restart
 /// @param archive null if the node does not archive
 record OpenedNode(
+        NodeOptions options,
+        NodeEnvironment environment,
+        ClockGuard clock,
         NodeThreads threads,
-        SecureRandom random,
+        MetadataFiles metadataFiles,
         FailureGuard guard,
         StorageLog events,
         NodeStorage stored,
@@ -54,36 +72,21 @@ record OpenedNode(
     private static final String FIRST_STATEMENT =
             "SELECT release_version FROM system.local WHERE key = 'local'";
 
-    /// Reads what is on disk. What it opens is ended with the parts, also if it fails.
-    ///
-    /// @param publisher tells clients of changes
+    /// Reads the disk. What it opens is added to the parts, also if it fails.
     static OpenedNode open(
-            NodeOptions options,
-            NodeFiles files,
-            NodeParts parts,
-            NodeLoops loops,
-            NodeMonitoring monitoring,
-            LongSupplier nanoTime,
-            LongSupplier wallMicros,
-            EventSink publisher)
+            NodeOptions options, NodeEnvironment environment, NodeParts parts, NodePorts ports)
             throws IOException {
+        NodeFiles files = environment.files();
+        LongSupplier nanoTime = environment.nanoTime();
+        SecureRandom random = environment.random();
+        ClockGuard clock = environment.newClockGuard();
+        LongSupplier wallMicros = clock::micros;
         takeDirectories(options, files, parts);
-        NodeThreads threads = parts.add("threads", NodeThreads.of(options, nanoTime));
-        parts.add("event loops", loops);
-        // The first statement costs 100 ms of class loading: spend them beside the start.
-        threads.readers().execute(() -> CqlParser.parse(FIRST_STATEMENT));
-        parts.add("metrics port", monitoring).listen();
-        SecureRandom random = new SecureRandom();
-        FailureGuard guard =
-                new FailureGuard(
-                        options.operations(),
-                        List.of(options.dataDirectory(), options.commitLog().directory()),
-                        NioStorageFiles::usable,
-                        threads.storage());
+        NodeThreads threads = openThreads(options, nanoTime, parts, ports);
+        FailureGuard guard = newGuard(options, threads);
         StorageLog events = new StorageLog(guard, nanoTime);
         NodeStorage stored =
-                NodeStorage.open(
-                        options, files, threads, parts, nanoTime, wallMicros, random, events);
+                NodeStorage.open(options, environment, threads, parts, wallMicros, events);
         StorageEngine engine = stored.engine();
         guard.guard(engine);
         TimeUuids timeUuids = new TimeUuids(wallMicros, random);
@@ -91,22 +94,15 @@ record OpenedNode(
         NodeCompaction compacting =
                 new NodeCompaction(
                         options.operations().compaction(),
+                        environment,
                         engine,
-                        files.storage(),
                         threads.ticks(),
-                        nanoTime,
                         wallMicros,
                         timeUuids,
                         ownership);
         NodeMetadata agreed =
-                parts.add(
-                        "metadata log",
-                        NodeMetadata.open(
-                                options,
-                                files.metadata(),
-                                NodeVirtualTables.systemViews(),
-                                nanoTime,
-                                random));
+                NodeMetadata.open(options, environment, NodeVirtualTables.systemViews());
+        parts.add("metadata log", agreed);
         ownership.follow(agreed.service(), compacting.compactions());
         compacting.follow(agreed.service());
         new DirectoryParts(options, files).requireKnown(agreed);
@@ -114,33 +110,31 @@ record OpenedNode(
         NodeTimestamps timestamps =
                 parts.add("latest timestamp", NodeTimestamps.open(metadataFiles, wallMicros));
         SavedStatements prepared =
-                parts.add(
-                        "prepared statements",
-                        SavedStatements.open(metadataFiles, random, options.preparedMax()));
-        FunctionRuntime functions = new FunctionRuntime(options.operations().functions(), nanoTime);
+                SavedStatements.open(metadataFiles, random, options.preparedMax());
+        parts.add("prepared statements", prepared);
+        OperationsOptions operations = options.operations();
+        FunctionRuntime functions = new FunctionRuntime(operations.functions(), nanoTime);
         NodeArchive archive = stored.openArchive(agreed.service());
         SchemaService definitions =
                 SchemaService.open(
                         agreed,
-                        new StoredTables(engine, compacting, options.operations()),
+                        new StoredTables(engine, compacting, operations),
                         wallMicros,
                         timeUuids,
-                        publisher,
-                        options.operations().compaction().allowUnsafeExpiration(),
-                        new FunctionDefinitions(
-                                functions, timeUuids, options.operations().columnMasks()),
-                        new ViewWhere(
-                                options.operations().allowViews(),
-                                wallMicros,
-                                timeUuids,
-                                functions));
+                        ports::publish,
+                        operations.compaction().allowUnsafeExpiration(),
+                        new FunctionDefinitions(functions, timeUuids, operations.columnMasks()),
+                        new ViewWhere(operations.allowViews(), wallMicros, timeUuids, functions));
         stored.replay(archive);
         guard.requireSound();
         definitions.afterReplay();
         parts.add("compaction", compacting).start(engine);
         return new OpenedNode(
+                options,
+                environment,
+                clock,
                 threads,
-                random,
+                metadataFiles,
                 guard,
                 events,
                 stored,
@@ -152,23 +146,114 @@ record OpenedNode(
                 definitions,
                 timeUuids,
                 archive,
-                newScheduler(options, agreed, loops, threads, nanoTime));
+                newScheduler(options, environment, agreed, ports.loops(), threads));
+    }
+
+    /// Also opens the metrics port, so that the liveness probe succeeds during a long replay.
+    private static NodeThreads openThreads(
+            NodeOptions options, LongSupplier nanoTime, NodeParts parts, NodePorts ports)
+            throws IOException {
+        RequestBudget budget = options.transport().newBudget(nanoTime);
+        NodeThreads threads =
+                parts.add(
+                        "threads",
+                        new NodeThreads(options.readerThreads(), options.readerQueue(), budget));
+        parts.add("event loops", ports.loops());
+        // The first statement costs 100 ms of class loading: spend them beside the start.
+        threads.readers().execute(() -> CqlParser.parse(FIRST_STATEMENT));
+        parts.add("metrics port", ports.monitoring()).listen();
+        return threads;
+    }
+
+    private static FailureGuard newGuard(NodeOptions options, NodeThreads threads) {
+        return new FailureGuard(
+                options.operations(),
+                List.of(options.dataDirectory(), options.commitLog().directory()),
+                NioStorageFiles::usable,
+                threads.storage());
+    }
+
+    /// Microseconds since 1970.
+    LongSupplier wallMicros() {
+        return clock::micros;
+    }
+
+    /// Runs its actions on the tick thread.
+    Timer timer() {
+        return NodeThreads.timer(threads.ticks());
+    }
+
+    NodeCatalog newCatalog(NodeReplicas replicas) {
+        return new NodeCatalog(
+                stored.engine(), replicas.replicas(), definitions::current, functions);
+    }
+
+    /// Creates the coordinator, and the context of the node's services around it.
+    NodeContext newContext(
+            NodeLoops loops,
+            NodeReplicas replicas,
+            NodeCatalog catalog,
+            NodeHints hints,
+            Predicate<Endpoint> isUp) {
+        ExecutorFactory executors = environment.executors();
+        CoordinatorEnvironment requests =
+                new CoordinatorEnvironment(
+                        options.addressForNodes(),
+                        definitions.hostId(),
+                        clock,
+                        environment.nanoTime(),
+                        loops.timer(timer()),
+                        new Random(environment.random().nextLong()),
+                        replicas.replicas(),
+                        catalog::stored,
+                        replicas,
+                        hints,
+                        options.cluster().timeouts(),
+                        threads.requests().orElse(threads.queuedWrites()),
+                        scheduler.replicaReads(
+                                threads.readers(),
+                                executors.virtualThreadPerTask("helenus-replica-read")),
+                        scheduler);
+        return new NodeContext(
+                options.operations().settings(),
+                environment.nanoTime(),
+                wallMicros(),
+                environment.random(),
+                timer(),
+                executors,
+                metadataFiles,
+                agreed.service(),
+                definitions,
+                stored.engine(),
+                compacting.compactions(),
+                new Coordinator(stored.engine(), requests),
+                hints.hints(),
+                isUp);
+    }
+
+    /// Registers the metrics of the components of this phase, which are not services.
+    void registerMetrics(MetricRegistry registry) {
+        registry.register(events);
+        if (archive != null) {
+            registry.register(archive.archiver()::collect);
+        }
+        registry.register(scheduler::collect);
     }
 
     private static ServiceLevelScheduler newScheduler(
             NodeOptions options,
+            NodeEnvironment environment,
             NodeMetadata agreed,
             NodeLoops loops,
-            NodeThreads threads,
-            LongSupplier nanoTime) {
+            NodeThreads threads) {
         ClusterMetadata metadata = agreed.service();
         return new ServiceLevelScheduler(
                 new SchedulerEnvironment(
                         metadata::roles,
-                        nanoTime,
+                        environment.nanoTime(),
                         loops.timer(NodeThreads.timer(threads.ticks())),
                         new SystemCpuLoad(),
-                        Runtime.getRuntime().availableProcessors(),
+                        environment.processors(),
                         options.readerThreads()));
     }
 

@@ -2,17 +2,18 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.config.CommitFailurePolicy;
 import io.helenus.engine.config.DiskFailurePolicy;
+import io.helenus.engine.config.Machine;
+import io.helenus.engine.config.Settings;
 import io.helenus.engine.monitoring.MetricsOptions;
 import io.helenus.engine.query.BatchLimits;
 import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.udf.FunctionLimits;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// How a node is operated.
+/// The configuration of a node's administration, failure policies and limits.
 ///
 /// @param adminAddress where it listens for administration; null if it does not
 /// @param metrics the metrics port
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// @param functions whether there are user-defined functions, and what they may take
 /// @param allowViews whether materialized views may be created
 /// @param columnMasks whether columns may be defined with masks
-/// @param settings all that an operator could have set, for whoever asks
+/// @param settings for `system_views.settings`, and for the services that read their own
 /// @param death ends the process, for the policies that want that
 public record OperationsOptions(
         @Nullable InetSocketAddress adminAddress,
@@ -46,13 +47,53 @@ public record OperationsOptions(
         FunctionLimits functions,
         boolean allowViews,
         boolean columnMasks,
-        Map<String, String> settings,
+        Settings settings,
         Runnable death) {
     public OperationsOptions {
         Objects.requireNonNull(autoSnapshotTimeToLive, "autoSnapshotTimeToLive");
         Objects.requireNonNull(compaction, "compaction");
         Objects.requireNonNull(slowQueryTimeout, "slowQueryTimeout");
-        settings = Map.copyOf(settings);
+        Objects.requireNonNull(settings, "settings");
+    }
+
+    static OperationsOptions of(Settings settings, Runnable death) {
+        return new OperationsOptions(
+                settings.adminAddress().orElse(null),
+                new MetricsOptions(
+                        settings.metricsAddress().orElse(null),
+                        settings.isMetricsPortSet(),
+                        settings.metricsTablesMax()),
+                settings.autoSnapshot(),
+                settings.autoSnapshotTimeToLive(),
+                settings.incrementalBackups(),
+                new CompactionOptions(
+                        settings.concurrentCompactors(),
+                        settings.compactionThroughputMiB(),
+                        settings.allowUnsafeExpiration()),
+                settings.diskFailurePolicy(),
+                settings.commitFailurePolicy(),
+                settings.freeSpaceMin(),
+                new ReadLimits(
+                        settings.tombstonesWarn(),
+                        settings.tombstonesFail(),
+                        settings.localReadBytesWarn(),
+                        settings.localReadBytesFail(),
+                        settings.coordinatorReadBytesWarn(),
+                        settings.coordinatorReadBytesFail()),
+                new BatchLimits(
+                        settings.batchBytesWarn(),
+                        settings.batchBytesFail(),
+                        settings.unloggedBatchPartitionsWarn()),
+                settings.slowQueryLogTimeout(),
+                FunctionLimits.of(
+                        settings.userFunctions(),
+                        settings.userFunctionsWarn(),
+                        settings.userFunctionsFail(),
+                        Runtime.getRuntime().maxMemory()),
+                settings.materializedViews(),
+                settings.columnMasks(),
+                settings,
+                death);
     }
 
     /// Keeps what DROP and TRUNCATE take away for ever, and holds batches to the usual limits.
@@ -82,7 +123,7 @@ public record OperationsOptions(
                 FunctionLimits.defaults(),
                 true,
                 false,
-                Map.of(),
+                Settings.defaults(Machine.ofProcess()),
                 death);
     }
 

@@ -2,6 +2,7 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.metadatalog.MetadataFiles.MetadataFile;
+import io.helenus.engine.node.threads.NodeThreads;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,23 +1,28 @@
 /// The wiring of a node: creates its components, injects their clocks, threads, files and randomness, starts them in
 /// order and closes them in reverse. Components take these through their constructors, so that the simulation can
-/// replace them; only wiring takes them from the machine. Called by `Helenus` and the command-line tools.
+/// replace them; the wiring takes them from `NodeEnvironment`. Called by `Helenus` and the command-line tools.
+///
+/// To add a feature, see [io.helenus.engine.node.service].
 ///
 /// | classes | role |
 /// |---|---|
 /// | `OpenedNode` | first phase of startup: reads metadata and tables, and replays the commit log |
-/// | `Node`, `NodeParts` | second phase: joins the cluster and opens the ports; the shutdown order |
+/// | `Node` | second phase: the ordered list of services; joins the cluster and opens the ports |
+/// | `NodeEnvironment`, `NodeFiles` | clocks, randomness, executors, file systems and the object store |
 /// | `NodeOptions`, `ClusterOptions`, `OperationsOptions`, `CompactionOptions`, `BroadcastAddresses` | configuration |
-/// | `DataDirectory`, `DirectoryParts`, `NodeFiles` | the directory lock, the startup consistency check, file systems |
-/// | `NodeStorage`, `NodeCompaction`, `StoredTables`, `NodeCatalog` | storage, compaction, table lifecycle and lookup |
+/// | `DataDirectory`, `DirectoryParts` | the directory lock and the startup consistency check |
+/// | `NodeStorage`, `NodeCompaction`, `StoredTables` | storage, compaction and the life cycle of tables |
 /// | `NodeMetadata`, `NodeReplicas` | the metadata log, the node's identity, and replica placement |
 /// | `NodePeers`, `NodeInternode`, `NodeGossip`, `SeedDiscovery` | internode messaging, gossip, and finding the cluster |
 /// | `NodeHints`, `NodeStreams` | hinted handoff, and incoming SSTable streams |
+/// | `NodeQueries`, `NodeAccess` | the query layer; roles, logins and the audit log |
+/// | `NodePorts`, `NodeTls` | what the ports share: event loops and certificates |
 /// | `ClientService`, `ClusterEvents`, `NodeAdmin` | the native protocol port, its topology events, the admin port |
 /// | `SavedStatements`, `NodeTimestamps` | persist prepared statements and the latest write timestamp |
 /// | `FailureGuard`, `ServingStop` | disk failure policies and free space; stop a node with unsafe metadata |
-/// | `NodeThreads`, `NodeLoops`, `RequestThreads`, `NodeUpkeep` | threads and periodic tasks |
+/// | `NodeUpkeep` | periodic tasks |
 ///
-/// Threads come from `NodeThreads`, which logs their uncaught exceptions. All are daemons.
+/// Threads come from [io.helenus.engine.node.threads].
 ///
 /// | thread | count | work |
 /// |---|---|---|

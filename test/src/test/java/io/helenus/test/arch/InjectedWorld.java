@@ -38,6 +38,7 @@ abstract class InjectedWorld {
                     "io.helenus.engine.node.backup",
                     "io.helenus.engine.node.monitoring",
                     "io.helenus.engine.node.tables",
+                    "io.helenus.engine.node.threads",
                     "io.helenus.commitlog.LogAgentRunner"); // drives an agent on a thread of its
 
     // own

@@ -1,6 +1,7 @@
 package io.helenus.engine.node.backup;
 
 import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.backup.BackupEnvironment;
 import io.helenus.engine.backup.BackupRepository;
 import io.helenus.engine.backup.BackupRoutes;
@@ -10,23 +11,26 @@ import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.messaging.Timer;
-import io.helenus.engine.metrics.registry.MetricRegistry;
-import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Gives a node's cluster backups their threads, clocks and schedule. Does nothing without `backup_location`.
-public final class BackupWiring implements AutoCloseable {
+public final class BackupWiring implements NodeService {
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long IDLE_SECONDS = 60;
     private static final long END_SECONDS = 10;
 
     private final @Nullable Wired wired;
@@ -42,22 +46,18 @@ public final class BackupWiring implements AutoCloseable {
 
     /// @param location null without `backup_location`
     /// @param archive null if the node does not archive
-    /// @param isUp whether the failure detector considers another node up
     public BackupWiring(
-            @Nullable NodeLocation location,
-            @Nullable NodeArchive archive,
-            ClusterMetadata cluster,
-            StorageEngine storage,
-            Predicate<Endpoint> isUp,
-            Timer timer) {
-        this.timer = timer;
+            NodeContext node, @Nullable NodeLocation location, @Nullable NodeArchive archive) {
+        timer = node.timer();
         if (location == null) {
             wired = null;
             return;
         }
         Settings settings = location.settings();
-        ExecutorService workers =
-                Executors.newCachedThreadPool(NodeThreads.factory("helenus-backup"));
+        ClusterMetadata cluster = node.cluster();
+        StorageEngine storage = node.storage();
+        Predicate<Endpoint> isUp = node.isUp();
+        ExecutorService workers = node.executors().onDemand("helenus-backup", IDLE_SECONDS);
         BackupEnvironment environment =
                 new BackupEnvironment(
                         new BackupRepository(location.objects()),
@@ -65,10 +65,12 @@ public final class BackupWiring implements AutoCloseable {
                         location.encryption(),
                         cluster,
                         storage,
-                        archive == null ? newThrottle(location, timer) : archive.throttle(),
+                        archive == null
+                                ? newThrottle(location, node.nanoTime(), timer)
+                                : archive.throttle(),
                         workers,
                         isUp,
-                        System::nanoTime,
+                        node.nanoTime(),
                         storage::wallMicros,
                         NodeLocation::sleep,
                         UUID::randomUUID);
@@ -82,12 +84,11 @@ public final class BackupWiring implements AutoCloseable {
                         messages -> location.peers().connect(messages, isUp, workers));
     }
 
-    static Throttle newThrottle(NodeLocation location, Timer timer) {
-        return new Throttle(
-                location.settings().backupBytesPerSecond(), System::nanoTime, timer::sleep);
+    static Throttle newThrottle(NodeLocation location, LongSupplier nanoTime, Timer timer) {
+        return new Throttle(location.settings().backupBytesPerSecond(), nanoTime, timer::sleep);
     }
 
-    /// Registers the verbs.
+    @Override
     public void connect(Messenger messages) {
         if (wired != null) {
             wired.service().connect(messages);
@@ -95,17 +96,25 @@ public final class BackupWiring implements AutoCloseable {
         }
     }
 
-    public List<AdminRoute> routes() {
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
         return new BackupRoutes(wired == null ? null : wired.service()).routes();
     }
 
-    /// Registers the metrics and starts the schedule.
-    public void start(MetricRegistry metrics) {
+    @Override
+    public void collect(MetricSnapshot out) {
+        if (wired != null) {
+            out.include(wired.service());
+            out.include(wired.monitor()::collect);
+        }
+    }
+
+    /// Starts the schedule.
+    @Override
+    public void prepare() {
         if (wired == null) {
             return;
         }
-        metrics.register(wired.service());
-        metrics.register(wired.monitor()::collect);
         wired.monitor().start();
         Settings settings = wired.settings();
         if (settings.backupInterval().isPositive()) {

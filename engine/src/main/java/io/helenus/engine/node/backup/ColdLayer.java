@@ -10,7 +10,7 @@ import io.helenus.engine.config.Settings;
 import io.helenus.engine.fairness.ReadSlot;
 import io.helenus.engine.location.LocationRecord;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
-import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.objectstore.ObjectStore;
 import io.helenus.engine.objectstore.RetryPolicy;
 import io.helenus.engine.objectstore.StoreLocation;

@@ -11,15 +11,14 @@ import io.helenus.engine.archive.read.ArchiveReader;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.messaging.Timer;
-import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.node.NodeEnvironment;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.util.throttle.Throttle;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +28,7 @@ import org.slf4j.LoggerFactory;
 /// Wires the archive of a node. The thread that starts the node makes it, then calls [#attach] and [#start].
 public final class NodeArchive implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeArchive.class);
+    private static final long IDLE_SECONDS = 60;
     private static final long END_SECONDS = 5;
 
     private final ArchiveOptions options;
@@ -46,13 +46,13 @@ public final class NodeArchive implements AutoCloseable {
             StorageEngine storage,
             ClusterMetadata cluster,
             Path directory,
-            Timer timer) {
+            Timer timer,
+            NodeEnvironment machine) {
         this.cluster = cluster;
         options = location.settings().archive();
-        threads =
-                Executors.newCachedThreadPool(
-                        NodeThreads.factory("helenus-archive")); // at most one for each worker
-        throttle = BackupWiring.newThrottle(location, timer);
+        // At most one thread for each worker.
+        threads = machine.executors().onDemand("helenus-archive", IDLE_SECONDS);
+        throttle = BackupWiring.newThrottle(location, machine.nanoTime(), timer);
         location.peers().attach(cluster);
         ArchiveStore store = location.archive();
         environment =
@@ -66,7 +66,7 @@ public final class NodeArchive implements AutoCloseable {
                         cluster.hostId(),
                         threads,
                         timer,
-                        new SecureRandom());
+                        machine.random());
         reader =
                 new ArchiveReader(
                         new ArchiveParts(

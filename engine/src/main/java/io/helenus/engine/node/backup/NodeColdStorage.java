@@ -1,6 +1,7 @@
 package io.helenus.engine.node.backup;
 
 import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cold.ColdEnvironment;
 import io.helenus.engine.cold.ColdStorage;
@@ -8,51 +9,46 @@ import io.helenus.engine.cold.ColdStorageRoutes;
 import io.helenus.engine.cold.ObjectReferences;
 import io.helenus.engine.cold.SSTableMover;
 import io.helenus.engine.cold.files.StubWriter;
-import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.encryption.EncryptionAtRest;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
 import io.helenus.engine.node.NodeFiles;
-import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.repair.RepairTopology;
-import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A node's [ColdStorage] and its thread. A node without `backup_location` has one too, to report the tables that want it.
-public final class NodeColdStorage implements AutoCloseable {
+public final class NodeColdStorage implements NodeService {
     private static final Logger LOG = LoggerFactory.getLogger(NodeColdStorage.class);
 
     /// A pass that still waits for the store then fails when the store is closed.
     private static final long END_SECONDS = 2;
 
-    private final ExecutorService thread = NodeThreads.unbounded(1, "helenus-cold-storage");
+    private final ExecutorService thread;
     private final @Nullable ColdLayer layer;
     private final ColdStorage service;
 
-    public NodeColdStorage(
-            NodeFiles files,
-            StorageEngine storage,
-            ClusterMetadata cluster,
-            Compactions compactions,
-            LongSupplier nanoTime,
-            LongSupplier wallMicros) {
+    public NodeColdStorage(NodeContext node, NodeFiles files) {
+        ClusterMetadata cluster = node.cluster();
+        thread = node.executors().background("helenus-cold-storage");
         layer = files.cold();
         service =
                 new ColdStorage(
                         new ColdEnvironment(
-                                storage,
+                                node.storage(),
                                 new RepairTopology(cluster::current, cluster.hostId()),
-                                compactions,
+                                node.compactions(),
                                 mover(files, cluster.hostId()),
                                 thread,
-                                nanoTime,
-                                wallMicros));
+                                node.nanoTime(),
+                                node.wallMicros()));
         ColdLayer installed = layer;
         if (installed != null) {
             thread.execute(() -> loadCache(installed));
@@ -92,10 +88,12 @@ public final class NodeColdStorage implements AutoCloseable {
         service.tick();
     }
 
-    public List<AdminRoute> routes() {
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
         return new ColdStorageRoutes(service).routes();
     }
 
+    @Override
     public void collect(MetricSnapshot out) {
         service.collect(out);
         if (layer != null) {

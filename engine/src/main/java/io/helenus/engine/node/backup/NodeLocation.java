@@ -17,7 +17,7 @@ import io.helenus.engine.location.LocationGuard;
 import io.helenus.engine.location.LocationPeers;
 import io.helenus.engine.location.LocationRecord;
 import io.helenus.engine.location.StoredKeyUsage;
-import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.objectstore.GuardedStore;
 import io.helenus.engine.objectstore.LocationMarker;
 import io.helenus.engine.objectstore.MountPoints;

@@ -1,59 +1,44 @@
 package io.helenus.engine.node.backup;
 
 import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.node.NodeThreads;
-import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.node.NodeFiles;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.recovery.RecoveryRoutes;
 import io.helenus.engine.recovery.SourceProbe;
 import io.helenus.engine.restore.RestoreEnvironment;
 import io.helenus.engine.restore.RestoreRows;
 import io.helenus.engine.restore.RestoreService;
 import io.helenus.engine.schema.system.VirtualTable;
-import io.helenus.engine.schemaservice.SchemaService;
-import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.StorageEngine;
 import io.helenus.gossip.Endpoint;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Wires restores into a node. It has no thread until a restore runs.
-public final class NodeRestore implements AutoCloseable {
+public final class NodeRestore implements NodeService {
     private static final long CLOSE_SECONDS = 10;
 
-    private final StorageFiles files;
-    private final Path scratch;
-    private final ExecutorService threads =
-            Executors.newThreadPerTaskExecutor(NodeThreads.factory("helenus-restore"));
-    private volatile @Nullable RestoreService service;
-    private volatile @Nullable RecoveryRoutes recovery;
+    private final Predicate<Endpoint> isUp;
+    private final ExecutorService threads;
+    private final RestoreService service;
+    private final RecoveryRoutes recovery;
 
-    public NodeRestore(StorageFiles files, Path dataDirectory) {
-        this.files = files;
-        scratch = dataDirectory.resolve("restore_downloads");
-    }
-
-    /// They are empty until [#open].
-    public List<VirtualTable> virtualTables() {
-        return new RestoreRows(() -> service).tables();
-    }
-
-    /// @param archive null if it is off
-    public TableRestorer open(
-            RestoreLocations locations,
-            @Nullable NodeArchive archive,
-            ClusterMetadata metadata,
-            SchemaService schemas,
-            Coordinator coordinator) {
-        RestoreService opened =
+    /// @param archive null if the node does not archive
+    public NodeRestore(
+            NodeContext node, NodeFiles files, Path dataDirectory, @Nullable NodeArchive archive) {
+        isUp = node.isUp();
+        threads = node.executors().threadPerTask("helenus-restore");
+        StorageEngine storage = node.storage();
+        service =
                 new RestoreService(
                         new RestoreEnvironment(
                                 archive == null
@@ -61,56 +46,58 @@ public final class NodeRestore implements AutoCloseable {
                                         : new RestoreEnvironment.Archive(
                                                 archive.reader(),
                                                 archive.clusterSync()::archiveNow),
-                                locations,
-                                metadata,
-                                schemas,
-                                coordinator,
-                                files,
-                                scratch,
+                                new RestoreLocations(files.location(), files.encryption(), storage),
+                                node.cluster(),
+                                node.schemas(),
+                                node.coordinator(),
+                                files.storage(),
+                                dataDirectory.resolve("restore_downloads"),
                                 threads),
-                        locations.storage());
-        service = opened;
+                        storage);
         recovery =
                 new RecoveryRoutes(
-                        opened,
-                        metadata,
-                        new SourceProbe(opened, metadata, threads),
+                        service,
+                        node.cluster(),
+                        new SourceProbe(service, node.cluster(), threads),
                         () ->
                                 archive == null
                                         ? CompletableFuture.completedStage(List.of())
                                         : archive.clusterSync()
                                                 .archiveNow(
                                                         Instant.ofEpochMilli(
-                                                                locations.storage().wallMicros()
-                                                                        / 1_000)),
+                                                                storage.wallMicros() / 1_000)),
                         threads);
-        return opened;
     }
 
-    /// After [#open].
     public RestoreService service() {
-        return Objects.requireNonNull(service);
-    }
-
-    /// Registers the verbs; after [#open].
-    public void connect(Messenger messenger, Predicate<Endpoint> isUp) {
-        service().connect(messenger);
-        Objects.requireNonNull(recovery).probe().connect(messenger, isUp);
-    }
-
-    /// After [#open].
-    public List<AdminRoute> routes() {
-        return Objects.requireNonNull(recovery).routes();
-    }
-
-    /// Resumes the restores that a restart has interrupted.
-    public void begin() {
-        service().begin();
+        return service;
     }
 
     @Override
-    public void close() {
-        service().stop();
+    public void connect(Messenger messenger) {
+        service.connect(messenger);
+        recovery.probe().connect(messenger, isUp);
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        return recovery.routes();
+    }
+
+    @Override
+    public List<VirtualTable> virtualTables() {
+        return new RestoreRows(() -> service).tables();
+    }
+
+    /// Resumes the restores that a restart has interrupted.
+    @Override
+    public void start() {
+        service.begin();
+    }
+
+    @Override
+    public void stop() {
+        service.stop();
         threads.shutdown();
         NodeThreads.awaitEnd(threads, CLOSE_SECONDS);
     }

@@ -8,7 +8,7 @@ import io.helenus.engine.monitoring.Readiness;
 import io.helenus.engine.monitoring.sources.JvmSource;
 import io.helenus.engine.monitoring.sources.NodeSources;
 import io.helenus.engine.node.NodeOptions;
-import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.node.threads.NodeThreads;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

@@ -6,29 +6,19 @@ import io.helenus.engine.repair.service.TableRepairStatus;
 import io.helenus.engine.schema.system.RepairTables;
 import io.helenus.engine.schema.system.VirtualTable;
 import java.util.List;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Supplies the rows of the repair tables in `system_views`. Any thread.
-///
-/// @param repair returns null while the node starts
-public record RepairTableSource(Supplier<@Nullable RepairService> repair) {
+public record RepairTableSource(RepairService service) {
     public List<VirtualTable> tables() {
         return RepairTables.tables(this::statuses, this::jobs);
     }
 
     private List<RepairTables.Status> statuses() {
-        RepairService service = repair.get();
-        return service == null
-                ? List.of()
-                : service.status().stream().map(RepairTableSource::row).toList();
+        return service.status().stream().map(RepairTableSource::row).toList();
     }
 
     private List<RepairTables.Job> jobs() {
-        RepairService service = repair.get();
-        return service == null
-                ? List.of()
-                : service.jobs().stream().map(RepairTableSource::row).toList();
+        return service.jobs().stream().map(RepairTableSource::row).toList();
     }
 
     private static RepairTables.Status row(TableRepairStatus table) {

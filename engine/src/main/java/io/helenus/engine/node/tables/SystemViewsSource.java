@@ -5,8 +5,7 @@ import io.helenus.engine.hints.Hints;
 import io.helenus.engine.metrics.Measure;
 import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.node.ClientService;
-import io.helenus.engine.node.NodeCompaction;
-import io.helenus.engine.node.NodeThreads;
+import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.schema.system.NodeViews;
 import io.helenus.engine.schema.system.QueriesTable;
 import io.helenus.engine.storage.StorageEngine;
@@ -35,7 +34,7 @@ public final class SystemViewsSource implements NodeViews.Source {
 
     private final Map<String, String> settings;
     private final NodeThreads threads;
-    private final NodeCompaction compaction;
+    private final Compactions compactions;
     private final StorageEngine storage;
     private final NodeMetrics metrics;
     private final Hints hints;
@@ -44,14 +43,14 @@ public final class SystemViewsSource implements NodeViews.Source {
     public SystemViewsSource(
             Map<String, String> settings,
             NodeThreads threads,
-            NodeCompaction compaction,
+            Compactions compactions,
             StorageEngine storage,
             NodeMetrics metrics,
             Hints hints,
             Supplier<@Nullable ClientService> clients) {
         this.settings = Map.copyOf(settings);
         this.threads = threads;
-        this.compaction = compaction;
+        this.compactions = compactions;
         this.storage = storage;
         this.metrics = metrics;
         this.hints = hints;
@@ -106,7 +105,6 @@ public final class SystemViewsSource implements NodeViews.Source {
     public List<NodeViews.PoolRow> pools() {
         ThreadPoolExecutor storing = threads.storage();
         ThreadPoolExecutor reading = threads.readers();
-        Compactions compactions = compaction.compactions();
         Hints.Deliveries deliveries = hints.deliveries();
         return List.of(
                 new NodeViews.PoolRow(
@@ -129,7 +127,7 @@ public final class SystemViewsSource implements NodeViews.Source {
     }
 
     /// Requests of clients that take longer than an event loop may give them.
-    List<QueriesTable.Row> queries() {
+    public List<QueriesTable.Row> queries() {
         ClientService service = clients.get();
         NativeServer server = service == null ? null : service.server();
         if (server == null) {

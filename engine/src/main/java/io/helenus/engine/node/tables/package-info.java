@@ -1,9 +1,10 @@
-/// Supplies the virtual tables of the system keyspaces from the components of a running node. `Node` registers them;
+/// Supplies the virtual tables of the system keyspaces from the components of a running node. Its services return them;
 /// their rows are computed on every read. Any thread.
 ///
 /// | class | supplies |
 /// |---|---|
-/// | `NodeVirtualTables` | the list of all virtual tables |
+/// | `NodeVirtualTables`, `NodeCatalog` | the definitions of `system_views`; the lookup of virtual and stored tables |
+/// | `SystemTables`, `LocalNode` | the node and its peers, compactions, snapshots |
 /// | `SystemViewsSource`, `TableMetricRows` | node and per-table metrics in `system_views` |
 /// | `PeerTableSource` | gossip state and internode traffic |
 /// | `IndexTableSource` | secondary index status and files |

@@ -1,4 +1,4 @@
-package io.helenus.engine.node;
+package io.helenus.engine.node.tables;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.placement.ClusterReplicas;
@@ -12,31 +12,34 @@ import io.helenus.engine.schema.system.VirtualTables;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.udf.FunctionRuntime;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Which store or computation stands behind a table, and what executes functions. Stateless; any thread.
+/// Finds the store or the virtual table behind a table of the schema. Any thread.
 public final class NodeCatalog implements Tables {
     private final StorageEngine storage;
-    private final VirtualTables virtualTables;
     private final ClusterReplicas replicas;
-
     private final Supplier<Schema> schema;
     private final FunctionRuntime functions;
+    private volatile @Nullable VirtualTables virtualTables;
 
     /// @param schema the current one
-    NodeCatalog(
+    public NodeCatalog(
             StorageEngine storage,
-            VirtualTables virtualTables,
             ClusterReplicas replicas,
             Supplier<Schema> schema,
             FunctionRuntime functions) {
         this.functions = functions;
         this.schema = schema;
         this.storage = storage;
-        this.virtualTables = virtualTables;
         this.replicas = replicas;
+    }
+
+    /// Before the first statement is prepared. The services that supply these tables need the catalog themselves.
+    public void setVirtualTables(VirtualTables tables) {
+        virtualTables = tables;
     }
 
     @Override
@@ -46,11 +49,13 @@ public final class NodeCatalog implements Tables {
 
     @Override
     public @Nullable VirtualTable virtual(UUID tableId) {
-        return storage.table(tableId) == null ? virtualTables.find(tableId) : null;
+        return storage.table(tableId) == null
+                ? Objects.requireNonNull(virtualTables).find(tableId)
+                : null;
     }
 
     /// For what other nodes ask; null if this one does not have the table.
-    @Nullable ReplicatedTable stored(UUID id) {
+    public @Nullable ReplicatedTable stored(UUID id) {
         Schema now = schema.get();
         TableSchema table = now.table(id);
         if (table == null || storage.table(id) == null) {

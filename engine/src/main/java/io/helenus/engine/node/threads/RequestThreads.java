@@ -1,4 +1,4 @@
-package io.helenus.engine.node;
+package io.helenus.engine.node.threads;
 
 import io.helenus.engine.budget.RequestBudget;
 import java.util.concurrent.Executor;
@@ -6,10 +6,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Runs requests that may wait. A node that is alone waits for nothing but its disk, and has a few threads for that.
-/// Among others a request waits for them most of the time: each then has a virtual thread, which costs it next to
-/// nothing. Any thread.
-final class RequestThreads implements Executor {
+/// Runs requests that may block. A single node waits only for its disk, and uses a small pool. In a cluster a request
+/// mostly waits for other nodes, so each gets a virtual thread. Any thread.
+public final class RequestThreads implements Executor {
     /// Further ones wait until others have ended.
     private static final int RUNNING_MAX = 8_192;
 
@@ -25,12 +24,12 @@ final class RequestThreads implements Executor {
     }
 
     /// What the requests on these threads draw on.
-    RequestBudget budget() {
+    public RequestBudget budget() {
         return budget;
     }
 
     /// For a node among others, or with service levels, whose requests wait for their turn.
-    void useVirtualThreads() {
+    public void useVirtualThreads() {
         isVirtual = true;
     }
 
@@ -78,7 +77,7 @@ final class RequestThreads implements Executor {
     /// For what has to run in any case.
     ///
     /// @param alone runs it while there are no other nodes
-    Executor orElse(Executor alone) {
+    public Executor orElse(Executor alone) {
         return request -> {
             if (isVirtual) {
                 virtual.newThread(request).start();

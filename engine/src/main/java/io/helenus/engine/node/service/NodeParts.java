@@ -1,12 +1,13 @@
-package io.helenus.engine.node;
+package io.helenus.engine.node.service;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a node has started, each with how to end it. Of the thread that starts and closes the node.
-final class NodeParts implements AutoCloseable {
+/// The shutdown order of a node: everything that it has opened, each with a way to close it. Used by the thread that
+/// starts and closes the node.
+public final class NodeParts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeParts.class);
 
     private record Part(String name, AutoCloseable closing) {}
@@ -14,13 +15,13 @@ final class NodeParts implements AutoCloseable {
     private final Deque<Part> parts = new ArrayDeque<>(); // the last one first
 
     /// @return what was started
-    <T extends AutoCloseable> T add(String name, T started) {
+    public <T extends AutoCloseable> T add(String name, T started) {
         parts.push(new Part(name, started));
         return started;
     }
 
     /// Treats a part as if it had been started now, so that it ends before all that were added so far.
-    void moveLast(AutoCloseable started) {
+    public void moveLast(AutoCloseable started) {
         Part part =
                 parts.stream()
                         .filter(each -> each.closing().equals(started))

@@ -1,8 +1,8 @@
-package io.helenus.engine.node;
+package io.helenus.engine.node.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.node.NodeThreads.ReportingScheduler;
+import io.helenus.engine.node.threads.NodeThreads.ReportingScheduler;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;

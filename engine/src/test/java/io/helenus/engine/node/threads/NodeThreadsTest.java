@@ -1,4 +1,4 @@
-package io.helenus.engine.node;
+package io.helenus.engine.node.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

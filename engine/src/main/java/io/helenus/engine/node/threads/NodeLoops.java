@@ -1,4 +1,4 @@
-package io.helenus.engine.node;
+package io.helenus.engine.node.threads;
 
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.messaging.Timer;
@@ -12,18 +12,18 @@ import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/// The node's event loops, for clients and for other nodes alike. There are none before somebody needs
-/// them: an embedded node has no sockets. Any thread.
-final class NodeLoops implements AutoCloseable {
+/// The node's event loops, shared by clients and other nodes. They start on first use, because an embedded node may
+/// have no sockets. Any thread.
+public final class NodeLoops implements AutoCloseable {
     private final TransportOptions options;
     private volatile @Nullable EventLoops loops; // written under the lock
 
-    NodeLoops(TransportOptions options) {
+    public NodeLoops(TransportOptions options) {
         this.options = options;
     }
 
     /// @throws IOException if the kind that is wanted does not work here
-    synchronized EventLoops get() throws IOException {
+    public synchronized EventLoops get() throws IOException {
         EventLoops present = loops;
         if (present == null) {
             present =
@@ -37,7 +37,7 @@ final class NodeLoops implements AutoCloseable {
     }
 
     /// For connections between nodes.
-    Sockets sockets(InternodeTls tls) throws IOException {
+    public Sockets sockets(InternodeTls tls) throws IOException {
         EventLoops present = get();
         return new Sockets(
                 present.group(),
@@ -47,7 +47,7 @@ final class NodeLoops implements AutoCloseable {
     }
 
     /// With timers of the loops for what they plan themselves.
-    Timer timer(Timer others) {
+    public Timer timer(Timer others) {
         return new Timer() {
             @Override
             public void after(long delayNanos, Runnable action) {
@@ -73,7 +73,7 @@ final class NodeLoops implements AutoCloseable {
     }
 
     /// Returns when nothing runs any more that came from connections which were closed before the call.
-    void await() {
+    public void await() {
         EventLoops present = loops;
         if (present != null) {
             present.await();

@@ -1,4 +1,4 @@
-package io.helenus.engine.node;
+package io.helenus.engine.node.threads;
 
 import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.error.Callbacks;
@@ -17,12 +17,11 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Makes and ends a node's threads. All are daemons: a node ends by being closed, not by its threads.
+/// The thread pools that a node's components share. All threads are daemons: a node ends when it is closed.
 public final class NodeThreads implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeThreads.class);
     private static final int STORAGE_THREADS = 2;
@@ -38,7 +37,7 @@ public final class NodeThreads implements AutoCloseable {
 
     /// @param readerThreads that may wait for disks at the same time
     /// @param readerQueue requests that may wait for one of them
-    NodeThreads(int readerThreads, int readerQueue, RequestBudget budget) {
+    public NodeThreads(int readerThreads, int readerQueue, RequestBudget budget) {
         readers =
                 new Pool(
                         readerThreads,
@@ -52,15 +51,8 @@ public final class NodeThreads implements AutoCloseable {
         ticks = new ReportingScheduler(factory("helenus-tick"));
     }
 
-    static NodeThreads of(NodeOptions options, LongSupplier nanoTime) {
-        return new NodeThreads(
-                options.readerThreads(),
-                options.readerQueue(),
-                options.transport().newBudget(nanoTime));
-    }
-
     /// A pool for background work, whose threads exist only while it has some.
-    public static ThreadPoolExecutor unbounded(int threads, String name) {
+    static ThreadPoolExecutor unbounded(int threads, String name) {
         return new Pool(threads, new LinkedBlockingQueue<>(), name, false);
     }
 
@@ -119,7 +111,7 @@ public final class NodeThreads implements AutoCloseable {
 
     /// Runs things later on an executor, and nothing any more when that has ended. An action that fails is
     /// logged.
-    static Timer timer(ScheduledExecutorService executor) {
+    public static Timer timer(ScheduledExecutorService executor) {
         return (delayNanos, action) -> {
             try {
                 var _ =
@@ -145,12 +137,12 @@ public final class NodeThreads implements AutoCloseable {
     }
 
     /// For writes that depend on what is there, if they had to wait for each other.
-    ThreadPoolExecutor queuedWrites() {
+    public ThreadPoolExecutor queuedWrites() {
         return queuedWrites;
     }
 
     /// For requests that may wait.
-    RequestThreads requests() {
+    public RequestThreads requests() {
         return requests;
     }
 
@@ -158,7 +150,7 @@ public final class NodeThreads implements AutoCloseable {
         return storage;
     }
 
-    ScheduledExecutorService ticks() {
+    public ScheduledExecutorService ticks() {
         return ticks;
     }
 

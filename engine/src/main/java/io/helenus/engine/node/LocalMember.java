@@ -1,0 +1,143 @@
+package io.helenus.engine.node;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlans;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.metadatalog.NodeIdentity;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.Location;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Ring;
+import io.helenus.gossip.ring.TokenAllocator;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// This node as a member of its cluster: its identity, addresses, location and first tokens. Any thread.
+final class LocalMember {
+    private final NodeOptions options;
+    private final NodeIdentity identity;
+    private final ClusterMetadata service;
+    private final RandomGenerator random;
+    private volatile @Nullable InetSocketAddress serving;
+
+    LocalMember(
+            NodeOptions options,
+            NodeIdentity identity,
+            ClusterMetadata service,
+            RandomGenerator random) {
+        this.options = options;
+        this.identity = identity;
+        this.service = service;
+        this.random = random;
+    }
+
+    /// The stored identity, or a new one.
+    static NodeIdentity identity(
+            @Nullable NodeIdentity known, NodeOptions options, RandomGenerator random)
+            throws IOException {
+        if (known == null) {
+            UUID hostId =
+                    new UUID(
+                            random.nextLong() & 0xFFFFFFFFFFFF0FFFL | 0x4000L,
+                            random.nextLong() & 0x3FFFFFFFFFFFFFFFL | 0x8000000000000000L);
+            return new NodeIdentity(hostId, options.clusterName(), List.of());
+        }
+        if (!known.clusterName().equals(options.clusterName())) {
+            throw new IOException(
+                    "Data directory %s belongs to cluster '%s', not to '%s'"
+                            .formatted(
+                                    options.dataDirectory(),
+                                    known.clusterName(),
+                                    options.clusterName()));
+        }
+        return known;
+    }
+
+    /// Sets the address at which the native protocol server listens.
+    void serving(@Nullable InetSocketAddress address) {
+        serving = address;
+    }
+
+    void requireSameLocation() throws IOException {
+        ClusterNode known = service.state().node(identity.hostId());
+        if (known != null && !known.location().equals(location())) {
+            throw new IOException(
+                    ("This node is in data centre %s, rack %s, and cannot move to data centre %s, rack %s"
+                                    + " (data_center, rack, --dc, --rack): its replicas would not be where"
+                                    + " they belong. Start it with its registered values, or remove"
+                                    + " it from the cluster and add it again with an empty directory")
+                            .formatted(
+                                    known.location().dataCenter(),
+                                    known.location().rack(),
+                                    location().dataCenter(),
+                                    location().rack()));
+        }
+    }
+
+    /// The tokens of the first node of a cluster.
+    List<Long> firstTokens() {
+        if (!identity.tokens().isEmpty()) {
+            return identity.tokens();
+        }
+        if (!options.tokens().isEmpty()) {
+            return options.tokens();
+        }
+        long[] tokens =
+                TokenAllocator.allocate(
+                        Ring.builder().build(),
+                        new Member(identity.hostId(), self(), location()),
+                        options.tokenCount(),
+                        options.cluster().membership().allocationFactor(),
+                        random);
+        return Arrays.stream(tokens).boxed().toList();
+    }
+
+    /// The node as it should be registered now.
+    ClusterPlans.Joining joining() {
+        ClusterState state = service.current();
+        ClusterNode known = state == null ? null : state.node(identity.hostId());
+        InetSocketAddress listening = serving;
+        InetSocketAddress clients = listening != null ? listening : options.nativeAddress();
+        Endpoint announced =
+                clients == null
+                        ? Endpoint.of(options.addressForNodes().getAddress().getAddress(), 0)
+                        : Endpoint.of(options.addressForClients(clients));
+        if (announced.port() == 0 && known != null) { // the port is known when it listens
+            announced =
+                    Endpoint.of(announced.address().getAddress(), known.nativeEndpoint().port());
+        }
+        return joining(self(), announced, location(), Release.CURRENT.text());
+    }
+
+    /// The node as it is registered.
+    ClusterPlans.Joining joining(ClusterNode known) {
+        return joining(known.endpoint(), known.nativeEndpoint(), known.location(), known.release());
+    }
+
+    private ClusterPlans.Joining joining(
+            Endpoint nodes, Endpoint clients, Location location, String release) {
+        return new ClusterPlans.Joining(
+                identity.hostId(),
+                nodes,
+                clients,
+                location,
+                release,
+                options.tokenCount(),
+                options.cluster().membership().allocationFactor());
+    }
+
+    private Location location() {
+        return new Location(options.datacenter(), options.rack());
+    }
+
+    private Endpoint self() {
+        return Endpoint.of(options.addressForNodes());
+    }
+}

@@ -1,0 +1,83 @@
+package io.helenus.engine.node;
+
+import io.helenus.engine.node.monitoring.NodeMonitoring;
+import io.helenus.engine.node.service.NodeParts;
+import io.helenus.engine.node.threads.NodeLoops;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.transport.NativeServer;
+import io.helenus.engine.transport.ServerEvent;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import org.jspecify.annotations.Nullable;
+
+/// The parts of a node's ports that exist before its data is read: TLS, the event loops, the metrics port, and the slot
+/// for the native protocol server. The thread that starts the node makes all changes; any thread reads.
+final class NodePorts {
+    private final NodeOptions options;
+    private final NodeLoops loops;
+    private final NodeMonitoring monitoring;
+    private final NodeTls tls;
+    private volatile @Nullable ClientService clients;
+
+    /// Loads the certificates, and opens no port.
+    NodePorts(NodeOptions options, NodeEnvironment environment, NodeParts parts)
+            throws IOException {
+        this.options = options;
+        loops = new NodeLoops(options.transport());
+        monitoring = new NodeMonitoring(options);
+        tls =
+                parts.add(
+                        "TLS",
+                        new NodeTls(options.clientTls(), options.internodeTls(), environment));
+    }
+
+    NodeLoops loops() {
+        return loops;
+    }
+
+    NodeMonitoring monitoring() {
+        return monitoring;
+    }
+
+    NodeTls tls() {
+        return tls;
+    }
+
+    /// Creates the native protocol server, if the node is to have one. It does not listen yet.
+    void createClients(OpenedNode opened, NodeAccess access, RequestHandler requests) {
+        InetSocketAddress address = options.nativeAddress();
+        if (address != null) {
+            clients =
+                    new ClientService(
+                            options.transport(),
+                            tls.clientPort("native_transport_port"),
+                            loops,
+                            opened.threads().requests(),
+                            access.audited(requests),
+                            access.authenticator(),
+                            opened.scheduler(),
+                            opened.environment().nanoTime(),
+                            address);
+        }
+    }
+
+    /// Null before [#createClients], and on a node without a native protocol server.
+    @Nullable ClientService clients() {
+        return clients;
+    }
+
+    /// Null unless the native protocol server listens.
+    @Nullable InetSocketAddress nativeAddress() {
+        ClientService service = clients;
+        NativeServer server = service == null ? null : service.server();
+        return server == null ? null : server.address();
+    }
+
+    /// Sends an event to the clients that have registered for it.
+    void publish(ServerEvent event) {
+        ClientService service = clients;
+        if (service != null) {
+            service.publish(event);
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.helenus.engine.node;
+
+import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.GuardrailRoutes;
+import io.helenus.engine.admin.NodeControl;
+import io.helenus.engine.config.GuardrailSettings;
+import io.helenus.engine.guardrails.Guardrails;
+import io.helenus.engine.metrics.NodeMetrics;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.tables.LocalNode;
+import io.helenus.engine.node.tables.NodeCatalog;
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.query.QueryProcessor;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.query.TraceTables;
+import io.helenus.engine.query.TracedRequests;
+import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schema.system.NodeTables;
+import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.tracing.TraceSampling;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Wires the query layer: the [QueryProcessor] with its guardrails and tracing.
+final class NodeQueries implements NodeService {
+    /// How long the response to a traced request waits for all replicas to store the trace.
+    private static final long TRACE_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final OpenedNode opened;
+    private final NodeContext node;
+    private final Guardrails guardrails;
+    private final TraceSampling sampling;
+    private final QueryProcessor processor;
+
+    NodeQueries(
+            OpenedNode opened,
+            NodeContext node,
+            NodeCatalog catalog,
+            NodeAccess access,
+            TableRestorer restorer,
+            LocalNode local,
+            NodeMetrics metrics) {
+        this.opened = opened;
+        this.node = node;
+        NodeOptions options = opened.options();
+        guardrails =
+                new Guardrails(GuardrailSettings.parse(node.settings().texts()), node.nanoTime());
+        sampling = new TraceSampling(node.random());
+        processor =
+                new QueryProcessor(
+                        node.schemas(),
+                        catalog,
+                        access.roles(),
+                        restorer,
+                        node.coordinator(),
+                        opened.prepared(),
+                        new DescribeAnswer.Cluster(
+                                options.clusterName(),
+                                "Murmur3Partitioner",
+                                options.cluster().snitch(),
+                                local.cluster()::replicasByToken),
+                        opened.timeUuids(),
+                        node.wallMicros(),
+                        options.preparedMax(),
+                        options.operations().readLimits(),
+                        options.operations().batchLimits(),
+                        guardrails,
+                        options.addressForNodes(),
+                        metrics);
+        opened.timestamps().continueIn(processor);
+    }
+
+    QueryProcessor processor() {
+        return processor;
+    }
+
+    TraceSampling sampling() {
+        return sampling;
+    }
+
+    /// The processor with request tracing around it.
+    RequestHandler traced() {
+        NodeThreads threads = opened.threads();
+        TraceTables tables =
+                new TraceTables(
+                        processor,
+                        opened.timeUuids(),
+                        opened.options().addressForNodes(),
+                        node.schemas()::requireTraces,
+                        threads.requests().orElse(threads.queuedWrites()),
+                        response -> node.timer().after(TRACE_NANOS_MAX, response));
+        return new TracedRequests(
+                processor,
+                tables,
+                opened.timeUuids(),
+                node.nanoTime(),
+                node.wallMicros(),
+                sampling);
+    }
+
+    /// Persists the latest write timestamp.
+    void saveTimestamp() {
+        opened.timestamps().save(processor);
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        return new GuardrailRoutes(guardrails, GuardrailSettings::parse).routes();
+    }
+
+    @Override
+    public List<VirtualTable> virtualTables() {
+        return List.of(NodeTables.preparedStatements(opened.prepared()::rows));
+    }
+
+    @Override
+    public void close() {
+        saveTimestamp();
+    }
+}

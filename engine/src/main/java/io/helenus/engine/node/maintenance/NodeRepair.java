@@ -1,0 +1,89 @@
+package io.helenus.engine.node.maintenance;
+
+import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.NodeControl;
+import io.helenus.engine.admin.RepairRoutes;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.tables.RepairTableSource;
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.repair.RepairTopology;
+import io.helenus.engine.repair.merkle.RepairEnvironment;
+import io.helenus.engine.repair.service.RepairService;
+import io.helenus.engine.repair.service.RepairSettings;
+import io.helenus.engine.schema.system.VirtualTable;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+
+/// The node's [RepairService] and its threads, which exist only while a repair runs. They are platform threads: a scan
+/// on a virtual thread would keep a carrier from client requests.
+public final class NodeRepair implements NodeService {
+    private static final long IDLE_SECONDS = 10;
+    private static final long END_SECONDS = 30;
+
+    private final NodeContext node;
+    private final ExecutorService threads;
+    private final RepairService service;
+
+    public NodeRepair(NodeContext node, RepairSettings settings) {
+        this.node = node;
+        ClusterMetadata cluster = node.cluster();
+        Coordinator coordinator = node.coordinator();
+        // The numbers of jobs and of requests are limited, and with them that of the threads.
+        threads = node.executors().onDemand("helenus-repair", IDLE_SECONDS);
+        service =
+                new RepairService(
+                        new RepairEnvironment(
+                                node.storage(),
+                                new RepairTopology(cluster::current, cluster.hostId()),
+                                coordinator.replicas(),
+                                coordinator.sync(),
+                                coordinator.environment().timeouts(),
+                                threads,
+                                node.timer(),
+                                node.nanoTime(),
+                                node.random()),
+                        settings,
+                        node.metadataFiles());
+    }
+
+    public RepairService service() {
+        return service;
+    }
+
+    @Override
+    public void connect(Messenger messenger) {
+        service.connect(messenger);
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        return new RepairRoutes(control, node.schemas()::current, node.storage(), service).routes();
+    }
+
+    @Override
+    public List<VirtualTable> virtualTables() {
+        return new RepairTableSource(service).tables();
+    }
+
+    @Override
+    public void start() {
+        node.cluster().addListener((_, _) -> service.clusterChanged());
+        service.start(node.hints());
+    }
+
+    @Override
+    public void stop() {
+        service.close();
+    }
+
+    @Override
+    public void close() {
+        service.close();
+        threads.shutdown();
+        NodeThreads.awaitEnd(threads, END_SECONDS);
+    }
+}

@@ -1,0 +1,88 @@
+package io.helenus.engine.node.maintenance;
+
+import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.NodeControl;
+import io.helenus.engine.admin.ViewCheckRoutes;
+import io.helenus.engine.admin.service.ViewBuildStatus;
+import io.helenus.engine.admin.service.ViewCheckService;
+import io.helenus.engine.metadatalog.ViewBuildStore;
+import io.helenus.engine.node.log.StorageLog;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.tables.LocalNode;
+import io.helenus.engine.query.Tables;
+import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.view.build.LocalBaseRows;
+import io.helenus.engine.view.build.ViewBuilds;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/// Wires the builds and the checks of materialized views.
+public final class NodeViewBuilds implements NodeService {
+    private final NodeContext node;
+    private final StorageLog events;
+    private final ViewBuilds builds;
+    private final ViewBuildStatus status;
+    private final ViewCheckService checks;
+
+    /// @param writers runs the steps of a build
+    /// @param events reports imported SSTables, whose rows the views lack
+    public NodeViewBuilds(
+            NodeContext node, Tables tables, LocalNode local, Executor writers, StorageLog events) {
+        this.node = node;
+        this.events = events;
+        builds =
+                new ViewBuilds(
+                        new ViewBuildStore(node.metadataFiles(), node.random()),
+                        writers,
+                        node.timer(),
+                        node.nanoTime());
+        status =
+                new ViewBuildStatus(
+                        builds,
+                        node.schemas().hostId(),
+                        local.cluster()::view,
+                        local.peerFacts(),
+                        seen -> local.epochOf(seen.node().endpoint()));
+        checks =
+                new ViewCheckService(
+                        node.coordinator(),
+                        tables::stored,
+                        node.schemas()::current,
+                        node.executors().virtualThreadPerTask("helenus-view-check"),
+                        node.wallMicros());
+    }
+
+    public ViewBuildStatus status() {
+        return status;
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        return new ViewCheckRoutes(node.schemas()::current, checks).routes();
+    }
+
+    @Override
+    public List<VirtualTable> virtualTables() {
+        return status.virtualTables(node.schemas().current());
+    }
+
+    @Override
+    public void prepare() throws IOException {
+        status.begin(
+                node.cluster(),
+                node.schemas()::current,
+                new LocalBaseRows(node.storage(), node.coordinator()));
+        status.finishTruncations(node.storage().tables());
+        events.whenImported(table -> {
+            status.imported(table);
+            checks.imported(table);
+        });
+    }
+
+    @Override
+    public void close() {
+        builds.close();
+    }
+}

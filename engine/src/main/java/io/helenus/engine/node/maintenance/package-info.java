@@ -1,0 +1,6 @@
+/// The [io.helenus.engine.node.service.NodeService]s of the jobs that maintain a node's data in the background:
+/// anti-entropy repair, materialized view builds and checks, and enabling transactions on existing tables.
+@NullMarked
+package io.helenus.engine.node.maintenance;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,90 @@
+package io.helenus.engine.node.monitoring;
+
+import io.helenus.engine.admin.AdminRoute;
+import io.helenus.engine.admin.NodeControl;
+import io.helenus.engine.admin.service.HotPartitionReport;
+import io.helenus.engine.console.SlowQueryRoutes;
+import io.helenus.engine.metrics.NodeMetrics;
+import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.monitoring.MetricsRoute;
+import io.helenus.engine.node.ClientService;
+import io.helenus.engine.node.service.NodeContext;
+import io.helenus.engine.node.service.NodeService;
+import io.helenus.engine.node.tables.MetricRows;
+import io.helenus.engine.node.tables.SystemViewsSource;
+import io.helenus.engine.node.tables.TableMetricRows;
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.schema.system.NodeViews;
+import io.helenus.engine.schema.system.QueriesTable;
+import io.helenus.engine.schema.system.TableViews;
+import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.storage.TableStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The request and table statistics of a node, with the virtual tables and admin routes that show them.
+public final class NodeStatistics implements NodeService {
+    private final NodeContext node;
+    private final NodeMetrics metrics;
+    private final SystemViewsSource views;
+    private final HotPartitionReport hotPartitions;
+
+    /// @param clients returns null without a native protocol server
+    public NodeStatistics(
+            NodeContext node,
+            Duration slowQueryTimeout,
+            NodeThreads threads,
+            Supplier<@Nullable ClientService> clients) {
+        this.node = node;
+        metrics =
+                new NodeMetrics(
+                        () -> node.storage().tables().stream().map(TableStore::metrics),
+                        TimeUnit.NANOSECONDS.toMicros(slowQueryTimeout.toNanos()),
+                        node.nanoTime());
+        views =
+                new SystemViewsSource(
+                        node.settings().texts(),
+                        threads,
+                        node.compactions(),
+                        node.storage(),
+                        metrics,
+                        node.hints(),
+                        clients);
+        hotPartitions = new HotPartitionReport(metrics.topPartitions(), node.schemas()::current);
+    }
+
+    public NodeMetrics metrics() {
+        return metrics;
+    }
+
+    public SystemViewsSource views() {
+        return views;
+    }
+
+    @Override
+    public List<AdminRoute> routes(NodeControl control) {
+        List<AdminRoute> routes = new ArrayList<>(new MetricsRoute(metrics.registry()).routes());
+        routes.addAll(SlowQueryRoutes.of(metrics.slowQueries()));
+        routes.addAll(hotPartitions.routes());
+        return routes;
+    }
+
+    @Override
+    public List<VirtualTable> virtualTables() {
+        List<VirtualTable> tables = new ArrayList<>(NodeViews.tables(views));
+        tables.add(new QueriesTable(views::queries));
+        tables.addAll(TableViews.tables(() -> TableMetricRows.all(node.storage(), metrics)));
+        tables.addAll(new MetricRows(metrics.registry()).tables());
+        tables.addAll(hotPartitions.virtualTables());
+        return tables;
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        hotPartitions.collect(out);
+    }
+}

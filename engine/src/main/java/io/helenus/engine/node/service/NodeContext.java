@@ -1,0 +1,41 @@
+package io.helenus.engine.node.service;
+
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.config.Settings;
+import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.hints.Hints;
+import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.metadatalog.MetadataFiles;
+import io.helenus.engine.node.threads.ExecutorFactory;
+import io.helenus.engine.schemaservice.SchemaService;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.gossip.Endpoint;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+/// What every [NodeService] may use. A service that takes its time, randomness and threads from here runs unchanged in
+/// another environment. All components are for any thread.
+///
+/// @param nanoTime monotonic
+/// @param wallMicros microseconds since 1970
+/// @param timer runs its actions on the node's one tick thread, so they must not block
+/// @param executors a service shuts down the executors that it creates
+/// @param metadataFiles the node's directory for small persistent state
+/// @param isUp whether the failure detector considers another node up
+public record NodeContext(
+        Settings settings,
+        LongSupplier nanoTime,
+        LongSupplier wallMicros,
+        RandomGenerator random,
+        Timer timer,
+        ExecutorFactory executors,
+        MetadataFiles metadataFiles,
+        ClusterMetadata cluster,
+        SchemaService schemas,
+        StorageEngine storage,
+        Compactions compactions,
+        Coordinator coordinator,
+        Hints hints,
+        Predicate<Endpoint> isUp) {}
