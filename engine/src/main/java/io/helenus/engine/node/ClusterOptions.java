@@ -49,7 +49,7 @@ public record ClusterOptions(
     private static final String HINTS_DIRECTORY = "hints";
     private static final long MESSAGE_BYTES = 64 << 20;
 
-    /// Messages to and from other nodes take at most one part in so many of the node's memory.
+    /// Messages to and from other nodes may take the node's memory divided by this.
     private static final int MESSAGES_SHARE = 12;
 
     public ClusterOptions {
@@ -100,60 +100,7 @@ public record ClusterOptions(
                         settings.repairBytesPerSecond()));
     }
 
-    /// With the default membership and repair options.
-    public ClusterOptions(
-            List<Endpoint> seeds,
-            SeedNames seedNames,
-            GossipSettings gossip,
-            MessagingOptions messaging,
-            AgreementSettings agreement,
-            BroadcastAddresses broadcast,
-            long streamBytesPerSecond,
-            String snitch,
-            HintsOptions hints,
-            RequestTimeouts timeouts) {
-        this(
-                seeds,
-                seedNames,
-                gossip,
-                messaging,
-                agreement,
-                broadcast,
-                streamBytesPerSecond,
-                snitch,
-                hints,
-                timeouts,
-                MembershipOptions.DEFAULT,
-                RepairSettings.DEFAULT);
-    }
-
-    /// With all seeds given by address.
-    public ClusterOptions(
-            List<Endpoint> seeds,
-            GossipSettings gossip,
-            MessagingOptions messaging,
-            AgreementSettings agreement,
-            BroadcastAddresses broadcast,
-            long streamBytesPerSecond,
-            String snitch,
-            HintsOptions hints,
-            RequestTimeouts timeouts) {
-        this(
-                seeds,
-                SeedNames.NONE,
-                gossip,
-                messaging,
-                agreement,
-                broadcast,
-                streamBytesPerSecond,
-                snitch,
-                hints,
-                timeouts,
-                MembershipOptions.DEFAULT,
-                RepairSettings.DEFAULT);
-    }
-
-    /// Others connect where the node listens, and hints and time-outs are the usual ones.
+    /// With the defaults for everything else: others connect where the node listens, and streaming is not throttled.
     public ClusterOptions(
             List<Endpoint> seeds,
             GossipSettings gossip,
@@ -162,6 +109,7 @@ public record ClusterOptions(
             String snitch) {
         this(
                 seeds,
+                SeedNames.NONE,
                 gossip,
                 messaging,
                 agreement,
@@ -169,26 +117,19 @@ public record ClusterOptions(
                 0,
                 snitch,
                 HintsOptions.defaults(Path.of(HINTS_DIRECTORY)),
-                RequestTimeouts.DEFAULT);
-    }
-
-    /// With the usual snitch, too.
-    public ClusterOptions(
-            List<Endpoint> seeds,
-            GossipSettings gossip,
-            MessagingOptions messaging,
-            AgreementSettings agreement) {
-        this(seeds, gossip, messaging, agreement, SIMPLE_SNITCH);
-    }
-
-    public ClusterOptions(List<Endpoint> seeds, GossipSettings gossip, MessagingOptions messaging) {
-        this(seeds, gossip, messaging, AgreementSettings.DEFAULT);
+                RequestTimeouts.DEFAULT,
+                MembershipOptions.DEFAULT,
+                RepairSettings.DEFAULT);
     }
 
     /// A node that looks for no others.
     public static ClusterOptions alone() {
         return new ClusterOptions(
-                List.of(), GossipSettings.DEFAULT, MessagingOptions.of(MESSAGE_BYTES));
+                List.of(),
+                GossipSettings.DEFAULT,
+                MessagingOptions.of(MESSAGE_BYTES),
+                AgreementSettings.DEFAULT,
+                SIMPLE_SNITCH);
     }
 
     /// The configured seeds as `host:port`.

@@ -118,10 +118,6 @@ final class NodeAccess implements NodeService {
         return authenticator;
     }
 
-    AuditLog auditLog() {
-        return auditLog;
-    }
-
     RoleStatements roles() {
         return roles;
     }
