@@ -1,5 +1,9 @@
 package io.helenus.engine.activation;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -16,10 +20,8 @@ import io.helenus.engine.util.throttle.Throttle;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,22 +33,27 @@ public final class ActivationService {
 
     private final ClusterMetadata cluster;
     private final Coordinator coordinator;
-    private final Executor workers;
-    private final Timer timer;
     private final WriteDrain drain;
-    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final BackgroundTask task;
     private volatile Throttle throttle;
-    private List<String> loggedObstacles = List.of(); // of the task that is scheduled
+    private List<String> loggedObstacles = List.of(); // of the task
 
     /// @param workers run each task on a virtual thread
     public ActivationService(
             ClusterMetadata cluster, Coordinator coordinator, Hints hints, Executor workers) {
         this.cluster = cluster;
         this.coordinator = coordinator;
-        this.workers = workers;
-        timer = coordinator.environment().timer();
+        Timer timer = coordinator.environment().timer();
         throttle = new Throttle(0, coordinator.environment().nanoTime(), timer::sleep);
         drain = new WriteDrain(cluster, coordinator.batchlog(), hints, timer);
+        BackgroundTasks tasks = coordinator.environment().tasks();
+        task =
+                tasks.define("transaction_activation", "Enabling transactions on existing tables")
+                        .runOn(workers)
+                        .onlyIf(this::hasWork)
+                        .onLeader(this::isLeader, RETRY_NANOS)
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::activateAll);
     }
 
     /// Before the messenger is started.
@@ -65,12 +72,12 @@ public final class ActivationService {
 
     /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
-        if (!enabling(state).isEmpty() && isScheduled.compareAndSet(false, true)) {
-            schedule(0);
+        if (!enabling(state).isEmpty()) {
+            task.schedule(0);
         }
     }
 
-    /// A table that `RESTORE TABLE` is filling takes its turn afterwards.
+    /// A table that `RESTORE TABLE` is filling is activated afterwards.
     private static List<TableSchema> enabling(ClusterState state) {
         List<TableSchema> tables = new ArrayList<>();
         for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
@@ -84,34 +91,21 @@ public final class ActivationService {
         return tables;
     }
 
-    private void schedule(long delayNanos) {
-        timer.after(delayNanos, () -> workers.execute(this::run));
+    private boolean hasWork() {
+        return !enabling(cluster.state()).isEmpty();
     }
 
-    private void run() {
+    private boolean isLeader() {
+        return cluster.isLeader(
+                cluster.state(),
+                node -> {
+                    ReplicaNode replica = coordinator.replicas().node(node.hostId());
+                    return node.state() == NodeState.NORMAL && replica != null && replica.isUp();
+                });
+    }
+
+    private Next activateAll() {
         ClusterState state = cluster.state();
-        if (enabling(state).isEmpty()) {
-            loggedObstacles = List.of();
-            isScheduled.set(false);
-            changed(cluster.state());
-            return;
-        }
-        schedule(isFirstLiveNode(state) && activateAll(state) ? 0 : RETRY_NANOS);
-    }
-
-    private boolean isFirstLiveNode(ClusterState state) {
-        return state.nodes().values().stream()
-                .filter(node -> node.state() == NodeState.NORMAL)
-                .map(node -> coordinator.replicas().node(node.hostId()))
-                .filter(Objects::nonNull)
-                .filter(ReplicaNode::isUp)
-                .findFirst()
-                .map(ReplicaNode::isSelf)
-                .orElse(false);
-    }
-
-    /// @return whether all are active now
-    private boolean activateAll(ClusterState state) {
         List<String> obstacles = new ArrayList<>();
         boolean areActive = true;
         for (TableSchema table : enabling(state)) {
@@ -127,10 +121,13 @@ public final class ActivationService {
             areActive = false;
         }
         obstacles.stream()
-                .filter(obstacle -> !loggedObstacles.contains(obstacle))
+                .filter(obstacle -> !task.isFailing() || !loggedObstacles.contains(obstacle))
                 .forEach(
                         text -> LOG.warn("Cannot enable transactions on table {}; retrying", text));
         loggedObstacles = obstacles;
-        return areActive;
+        if (!obstacles.isEmpty()) {
+            return Next.failed("Cannot enable transactions on table " + obstacles.getFirst());
+        }
+        return Next.after(areActive ? 0 : RETRY_NANOS);
     }
 }

@@ -1,9 +1,9 @@
 package io.helenus.engine.archive;
 
 import io.helenus.engine.archive.format.ArchiveStore;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.objects.SSTableUploader;
-import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.storage.StorageEngine;
 import java.nio.file.Path;
 import java.util.UUID;
@@ -26,7 +26,7 @@ public record ArchiveEnvironment(
         Path directory,
         UUID hostId,
         Executor executor,
-        Timer timer,
+        BackgroundTasks tasks,
         RandomGenerator random) {
     long nowMillis() {
         return storage.wallMicros() / 1_000;

@@ -2,6 +2,10 @@ package io.helenus.engine.archive;
 
 import io.helenus.commitlog.CommitLog;
 import io.helenus.engine.archive.format.ArchiveEvent.FileSet;
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
+import io.helenus.engine.background.TaskBuilder;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
 import java.io.IOException;
@@ -20,6 +24,7 @@ public final class Archiver {
 
     private final ArchiveEnvironment environment;
     private final long uploadIntervalNanos;
+    private final long tickNanos;
     private final Recorder recorder;
     private final Backlog backlog;
     private final LogUploader logUploader;
@@ -30,10 +35,10 @@ public final class Archiver {
     private final LongAdder uploadedBytes = new LongAdder();
 
     // Each has its own thread, so that a large base delays no import, and neither delays the log.
-    private final Worker log;
-    private final Worker imports;
-    private final Worker bases;
-    private final Worker monitor;
+    private final BackgroundTask log;
+    private final BackgroundTask imports;
+    private final BackgroundTask bases;
+    private final BackgroundTask monitor;
 
     private long nextRoundNanos; // of the monitor
     private volatile boolean isStopped;
@@ -49,16 +54,24 @@ public final class Archiver {
         baseScheduler = new BaseScheduler(options, environment, recorder, fileUploader);
         cleaner = new Cleaner(options, environment, recorder);
         keyCheck = new MissingKeyCheck(environment.store(), recorder);
-        log = new Worker("Archiving the commit log", logUploader, environment.executor());
+        tickNanos = Math.min(TICK_NANOS_MAX, uploadIntervalNanos);
+        log = define("archive_log", "Archiving the commit log").build(this::uploadLog);
         imports =
-                new Worker(
-                        "Archiving imported SSTables", this::uploadImports, environment.executor());
-        bases =
-                new Worker(
-                        "Archiving or expiring bases", this::maintainBases, environment.executor());
+                define("archive_imports", "Archiving imported SSTables").build(this::uploadImports);
+        bases = define("archive_bases", "Archiving or expiring bases").build(this::maintainBases);
         monitor =
-                new Worker("Limiting the archive's backlog", this::monitor, environment.executor());
+                define("archive_backlog", "Limiting the archive's backlog")
+                        .retryWith(Backoff.fixed(tickNanos))
+                        .build(this::monitor);
         nextRoundNanos = environment.storage().nanoTime();
+    }
+
+    private TaskBuilder define(String name, String description) {
+        return environment
+                .tasks()
+                .define(name, description)
+                .runOn(environment.executor())
+                .logFailures();
     }
 
     /// Takes each cluster state, before the node's tables change accordingly. Does local I/O.
@@ -70,25 +83,18 @@ public final class Archiver {
     public void start() {
         recorder.start();
         environment.storage().archiveWith(recorder);
-        tick();
-    }
-
-    private void tick() {
-        if (!isStopped) {
-            var _ = check();
-            environment.timer().after(Math.min(TICK_NANOS_MAX, uploadIntervalNanos), this::tick);
-        }
+        monitor.wake();
     }
 
     /// Starts the uploads that are due, and enforces the limit of the backlog.
     CompletableFuture<Void> check() {
-        return monitor.run();
+        return monitor.runNow();
     }
 
-    private void monitor() throws IOException {
+    private Next monitor() throws IOException {
         Timeline timeline = recorder.timeline();
         if (timeline == null) {
-            return;
+            return Next.after(tickNanos);
         }
         if (timeline.latestTime() - environment.nowMillis() > CLOCK_STEP_MILLIS_MAX) {
             recorder.restart(timeline, "the clock was set back");
@@ -101,11 +107,13 @@ public final class Archiver {
             log.wake();
         }
         backlog.enforceLimit(timeline);
+        return Next.after(tickNanos);
     }
 
     /// Uploads the log, then pending SSTables and the bases that are due, and expires what is due.
     CompletableFuture<Void> maintain() {
-        return log.run().thenCompose(_ -> CompletableFuture.allOf(imports.run(), bases.run()));
+        return log.runNow()
+                .thenCompose(_ -> CompletableFuture.allOf(imports.runNow(), bases.runNow()));
     }
 
     /// Completes when the store has all that this node has acknowledged before the call.
@@ -113,31 +121,39 @@ public final class Archiver {
     /// @param moment the caller's present, which the archive will reach even if this node's clock is a little behind
     public CompletableFuture<Void> archiveNow(Instant moment) {
         logUploader.request(moment.toEpochMilli());
-        return log.run().thenCompose(_ -> uploadMissingFiles()).thenCompose(_ -> uploadCatalog());
+        return log.runNow()
+                .thenCompose(_ -> uploadMissingFiles())
+                .thenCompose(_ -> uploadCatalog());
     }
 
     private CompletableFuture<Void> uploadMissingFiles() {
         return tablesWithoutBase() == 0
-                ? imports.run()
-                : CompletableFuture.allOf(imports.run(), bases.run());
+                ? imports.runNow()
+                : CompletableFuture.allOf(imports.runNow(), bases.runNow());
     }
 
     private CompletableFuture<Void> uploadCatalog() {
         Timeline timeline = recorder.timeline();
         return timeline == null || timeline.isHeadCurrent()
                 ? CompletableFuture.completedFuture(null)
-                : log.run();
+                : log.runNow();
     }
 
-    private void uploadImports() throws IOException {
+    private Next uploadLog() throws IOException {
+        logUploader.run();
+        return Next.IDLE;
+    }
+
+    private Next uploadImports() throws IOException {
         Timeline timeline = recorder.timeline();
         if (timeline != null && timeline.progress().hasUploaded()) {
             fileUploader.upload(timeline, set -> !set.isSnapshot() && !log.isFailing());
             var _ = uploadCatalog();
         }
+        return Next.IDLE;
     }
 
-    private void maintainBases() throws IOException {
+    private Next maintainBases() throws IOException {
         Timeline timeline = recorder.timeline();
         if (timeline != null && timeline.progress().hasUploaded()) {
             try {
@@ -148,6 +164,7 @@ public final class Archiver {
                 var _ = uploadCatalog();
             }
         }
+        return Next.IDLE;
     }
 
     private long tablesWithoutBase() {
@@ -196,8 +213,8 @@ public final class Archiver {
     /// Begins a last upload of the log, unless the store is failing, and schedules nothing more.
     public CompletableFuture<Void> stop() {
         isStopped = true;
-        List.of(log, imports, bases, monitor).forEach(Worker::stop);
-        return log.isFailing() ? CompletableFuture.completedFuture(null) : log.run();
+        List.of(log, imports, bases, monitor).forEach(BackgroundTask::stop);
+        return log.isFailing() ? CompletableFuture.completedFuture(null) : log.runNow();
     }
 
     /// After [#stop]. The workers may be interrupted from now on: they no longer touch the local state.

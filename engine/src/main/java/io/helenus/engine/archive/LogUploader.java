@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 
 /// Uploads a timeline up to the present, in rounds: the catalog if it has changed, the new log chunks, then the head.
-final class LogUploader implements Worker.Task {
+final class LogUploader {
     /// Leaves a margin below 8 MiB, where the buffer would double and S3 would need a multipart upload.
     private static final int CHUNK_BYTES = 7 << 20;
 
@@ -63,8 +63,7 @@ final class LogUploader implements Worker.Task {
         return uploadedThrough;
     }
 
-    @Override
-    public void run() throws IOException {
+    void run() throws IOException {
         Timeline timeline = recorder.timeline();
         if (timeline != null && !matchesStore(timeline)) {
             recorder.restart(timeline, "the store and the data directory no longer matched");

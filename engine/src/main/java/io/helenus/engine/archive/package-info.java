@@ -9,13 +9,13 @@
 ///
 /// | class | job | thread |
 /// |---|---|---|
-/// | `Archiver` | entry point: schedules the workers; metrics | any |
+/// | `Archiver` | entry point: defines the archive's background tasks; metrics | any |
 /// | `Recorder`, `MetadataEvents` | turn truncations, imports, cleanups and cluster states into events | the one that makes the change |
 /// | `Timeline`, `ArchiveDirectory` | keep events and progress durable | any |
-/// | `LogUploader` | uploads catalog, log chunks and head | log worker |
-/// | `FileUploader` | uploads SSTables | import worker, base worker |
-/// | `BaseScheduler`, `Cleaner`, `Retention` | take bases; expire events and delete their objects | base worker |
-/// | `Backlog` | gives uploads up when they hold too much disk space | monitor worker |
+/// | `LogUploader` | uploads catalog, log chunks and head | `archive_log` |
+/// | `FileUploader` | uploads SSTables | `archive_imports`, `archive_bases` |
+/// | `BaseScheduler`, `Cleaner`, `Retention` | take bases; expire events and delete their objects | `archive_bases` |
+/// | `Backlog` | gives uploads up when they hold too much disk space | `archive_backlog` |
 /// | `ClusterArchiveSync` | asks all nodes to upload now: `ARCHIVE_NOW`, with the moment as i64 milliseconds | any |
 ///
 /// Writes and DDL never wait for the store. The commit log retains its segments until they are uploaded, and hard links

@@ -1,5 +1,9 @@
 package io.helenus.engine.backup;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
@@ -14,16 +18,16 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Takes one backup per interval, and deletes the scheduled backups whose retention has ended.
 ///
-/// Every node ticks, and the live node with the lowest host id acts. A backup is named after its cluster and the start
-/// of its interval, so another node that takes over resumes it, or finds it complete.
+/// Every node checks once a second, and the live node with the lowest host id acts. A backup is named after its cluster
+/// and the start of its interval, so another node that takes over resumes it, or finds it complete.
 public final class BackupSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(BackupSchedule.class);
 
@@ -31,6 +35,7 @@ public final class BackupSchedule {
     private static final Duration START_DELAY = Duration.ofMinutes(1);
 
     private static final Duration RETRY_DELAY = Duration.ofMinutes(5);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int CLUSTER_ID_CHARACTERS = 8;
 
     private final BackupEnvironment environment;
@@ -38,48 +43,61 @@ public final class BackupSchedule {
     private final Function<String, CompletionStage<?>> creator;
     private final Duration interval;
     private final Duration retention;
-    private final AtomicBoolean isBusy = new AtomicBoolean();
-    private volatile long notBeforeNanos;
-    private volatile String finishedName = "";
+    private final BackgroundTask task;
+    private String finishedName = ""; // of the task
 
     BackupSchedule(
             BackupEnvironment environment,
             BackupMetrics metrics,
             Function<String, CompletionStage<?>> creator,
             Duration interval,
-            Duration retention) {
+            Duration retention,
+            BackgroundTasks tasks) {
         this.environment = environment;
         this.metrics = metrics;
         this.creator = creator;
         this.interval = interval;
         this.retention = retention;
-        postpone(START_DELAY);
+        task =
+                tasks.define("scheduled_backup", "Taking scheduled backups")
+                        .onLeader(this::isLeader, CHECK_NANOS)
+                        .retryWith(Backoff.fixed(delayNanos(RETRY_DELAY)))
+                        .build(this::backUpIfDue);
+        task.schedule(delayNanos(START_DELAY));
     }
 
-    private void postpone(Duration delay) {
-        notBeforeNanos =
-                environment.nanoTime().getAsLong() + Math.min(delay.toNanos(), interval.toNanos());
+    private long delayNanos(Duration delay) {
+        return Math.max(CHECK_NANOS, Math.min(delay.toNanos(), interval.toNanos()));
     }
 
-    /// Starts the backup of the current interval if it is due. Called about once a second; does not block.
-    public void tick() {
-        ClusterState state = environment.cluster().current();
-        if (state == null || environment.nanoTime().getAsLong() - notBeforeNanos < 0) {
-            return;
+    /// Starts no further backup.
+    public void stop() {
+        task.stop();
+    }
+
+    private Next backUpIfDue() {
+        UUID clusterId = environment.cluster().state().clusterId();
+        String name = nameAt(clusterId, environment.now(), interval);
+        if (name.equals(finishedName)) {
+            return Next.after(CHECK_NANOS);
         }
-        String name = nameAt(state.clusterId(), environment.now(), interval);
-        if (!name.equals(finishedName) && isLeader(state) && isBusy.compareAndSet(false, true)) {
-            Callbacks.whenComplete(
-                    CompletableFuture.supplyAsync(() -> isComplete(name), environment.workers())
-                            .thenCompose(isDone ->
-                                    isDone
-                                            ? CompletableFuture.completedStage(true)
-                                            : creator.apply(name).handle((_, e) -> e == null))
-                            .thenAcceptAsync(
-                                    isDone -> finish(state.clusterId(), name, isDone),
-                                    environment.workers()),
-                    (_, failure) -> end(name, failure));
-        }
+        Executor workers = environment.workers();
+        return Next.when(
+                CompletableFuture.supplyAsync(() -> isComplete(name), workers)
+                        .thenCompose(isDone ->
+                                isDone
+                                        ? CompletableFuture.completedStage(Next.after(CHECK_NANOS))
+                                        : create(name))
+                        .thenApplyAsync(next -> finish(clusterId, name, next), workers)
+                        .exceptionally(failure -> notStarted(name, failure)));
+    }
+
+    private CompletionStage<Next> create(String name) {
+        return creator.apply(name)
+                .handle((_, failure) ->
+                        failure == null
+                                ? Next.after(CHECK_NANOS)
+                                : Next.failed(BackupException.describe(Callbacks.cause(failure))));
     }
 
     static String nameAt(UUID clusterId, Instant now, Duration interval) {
@@ -90,13 +108,18 @@ public final class BackupSchedule {
     }
 
     /// A node that is cut off from most others does not act: its replicas are stale.
-    private boolean isLeader(ClusterState state) {
+    private boolean isLeader() {
+        ClusterState state = environment.cluster().current();
+        if (state == null) {
+            return false;
+        }
         List<ClusterNode> normal =
                 state.nodes().values().stream()
                         .filter(node -> node.state() == NodeState.NORMAL)
                         .toList();
         List<ClusterNode> up = normal.stream().filter(environment::isReachable).toList();
-        return !up.isEmpty() && 2 * up.size() >= normal.size() && environment.isSelf(up.getFirst());
+        return 2 * up.size() >= normal.size()
+                && environment.cluster().isLeader(state, up::contains);
     }
 
     private boolean isComplete(String name) {
@@ -108,26 +131,24 @@ public final class BackupSchedule {
         }
     }
 
-    private void finish(UUID clusterId, String name, boolean isComplete) {
+    private Next finish(UUID clusterId, String name, Next next) {
         try {
             applyRetention(clusterId, name);
         } catch (IOException e) {
             LOG.warn("Deleting expired backups failed: {}", e.getMessage());
+            task.reportError("Deleting expired backups failed: " + e.getMessage());
         }
-        if (isComplete) {
+        if (!(next instanceof Next.Failed)) {
             finishedName = name;
-        } else {
-            postpone(RETRY_DELAY);
         }
+        return next;
     }
 
-    private void end(String name, @Nullable Throwable failure) {
-        if (failure != null) {
-            Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
-            LOG.error("Backup {} could not start: {}", name, BackupException.describe(cause));
-            postpone(RETRY_DELAY);
-        }
-        isBusy.set(false);
+    private static Next notStarted(String name, Throwable failure) {
+        String error =
+                BackupException.describe(Objects.requireNonNullElse(failure.getCause(), failure));
+        LOG.error("Backup {} could not start: {}", name, error);
+        return Next.failed(error);
     }
 
     private void applyRetention(UUID clusterId, String current) throws IOException {

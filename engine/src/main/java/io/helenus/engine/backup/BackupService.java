@@ -1,5 +1,6 @@
 package io.helenus.engine.backup;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.json.Json;
 import io.helenus.engine.messaging.Messenger;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
@@ -50,10 +51,12 @@ public final class BackupService implements MetricSource {
         messenger = messages;
     }
 
+    /// Starts the schedule.
+    ///
     /// @param retention of scheduled backups; zero keeps them for ever
-    public BackupSchedule schedule(Duration interval, Duration retention) {
+    public BackupSchedule schedule(Duration interval, Duration retention, BackgroundTasks tasks) {
         return new BackupSchedule(
-                environment, metrics, name -> create(name, true), interval, retention);
+                environment, metrics, name -> create(name, true), interval, retention, tasks);
     }
 
     /// Creates or resumes a backup.

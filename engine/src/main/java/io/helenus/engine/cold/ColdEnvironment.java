@@ -1,5 +1,6 @@
 package io.helenus.engine.cold;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.repair.RepairTopology;
 import io.helenus.engine.storage.StorageEngine;
@@ -19,4 +20,5 @@ public record ColdEnvironment(
         @Nullable SSTableMover mover,
         Executor executor,
         LongSupplier nanoTime,
-        LongSupplier wallMicros) {}
+        LongSupplier wallMicros,
+        BackgroundTasks tasks) {}

@@ -1,5 +1,9 @@
 package io.helenus.engine.cold;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.backup.objects.DamagedObjectException;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
@@ -18,12 +22,13 @@ import java.io.InterruptedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,24 +37,24 @@ import org.slf4j.LoggerFactory;
 /// thread may call it; the passes run on the environment's executor.
 public final class ColdStorage {
     private static final Logger LOG = LoggerFactory.getLogger(ColdStorage.class);
-    private static final long RETRY_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
-    private static final long RETRY_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+    private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Backoff BACKOFF = new Backoff(INTERVAL_NANOS, TimeUnit.MINUTES.toNanos(5));
 
     /// Between two searches for the stubs of objects that only snapshots need.
     private static final long SEARCH_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final ColdEnvironment environment;
-    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final BackgroundTask task;
+    private final Queue<CompletableFuture<Pass>> requests =
+            new ConcurrentLinkedQueue<>(); // one for each admin request
     private final LongAdder moved = new LongAdder();
     private final LongAdder recalled = new LongAdder();
     private final LongAdder failures = new LongAdder();
     private volatile List<String> lastErrors = List.of();
-    private volatile long notBeforeNanos;
     private volatile boolean isClosed;
 
     // Of the executor's thread.
     private final Set<UUID> warnedTables = new HashSet<>();
-    private long retryNanos;
     private Set<String> searchedFor = Set.of();
     private long searchedAtNanos;
 
@@ -63,34 +68,45 @@ public final class ColdStorage {
 
     public ColdStorage(ColdEnvironment environment) {
         this.environment = environment;
-        notBeforeNanos = environment.nanoTime().getAsLong();
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define("cold_storage", "Moving SSTables to and from the object store")
+                        .retryWith(BACKOFF)
+                        .build(this::startPass);
     }
 
-    /// Starts a pass unless one is running, or the last one failed a short time ago. Does not block.
-    public void tick() {
-        if (environment.nanoTime().getAsLong() - notBeforeNanos >= 0
-                && (environment.mover() != null || !placements().isEmpty())
-                && isScheduled.compareAndSet(false, true)) {
-            environment
-                    .executor()
-                    .execute(() -> {
-                        try {
-                            Pass _ = run(false);
-                        } finally {
-                            isScheduled.set(false);
-                        }
-                    });
-        }
+    public void start() {
+        task.schedule(INTERVAL_NANOS);
+    }
+
+    /// Takes the executor's thread only on a node that uses cold storage.
+    private Next startPass() {
+        return hasStore() || !requests.isEmpty() || !placements().isEmpty()
+                ? Next.when(CompletableFuture.supplyAsync(this::pass, environment.executor()))
+                : Next.after(INTERVAL_NANOS);
     }
 
     /// Runs a complete pass after the one that is running.
     CompletionStage<Pass> runNow() {
-        return CompletableFuture.supplyAsync(() -> run(true), environment.executor());
+        CompletableFuture<Pass> request = new CompletableFuture<>();
+        requests.add(request);
+        return task.runNow().thenCompose(_ -> request);
+    }
+
+    private Next pass() {
+        List<CompletableFuture<Pass>> served = List.copyOf(requests);
+        Pass pass = run(!served.isEmpty());
+        served.forEach(request -> request.complete(pass));
+        requests.removeIf(CompletableFuture::isDone);
+        return pass.errors.isEmpty()
+                ? Next.after(INTERVAL_NANOS)
+                : Next.failed(pass.errors.getFirst());
     }
 
     /// Ends the running pass at its next block of data.
     public void close() {
         isClosed = true;
+        task.stop();
     }
 
     boolean hasStore() {
@@ -281,16 +297,11 @@ public final class ColdStorage {
 
     private void noteEnd(Pass pass) {
         lastErrors = List.copyOf(pass.errors);
-        retryNanos =
-                pass.errors.isEmpty()
-                        ? 0
-                        : Math.clamp(2 * retryNanos, RETRY_NANOS_MIN, RETRY_NANOS_MAX);
-        notBeforeNanos = environment.nanoTime().getAsLong() + retryNanos;
         failures.add(pass.errors.size());
         for (String error : pass.errors) {
             LOG.warn(
                     "Cold storage failed, retrying in {} s: {}",
-                    TimeUnit.NANOSECONDS.toSeconds(retryNanos),
+                    TimeUnit.NANOSECONDS.toSeconds(task.retryNanos()),
                     error);
         }
     }

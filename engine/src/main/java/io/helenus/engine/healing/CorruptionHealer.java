@@ -1,9 +1,12 @@
 package io.helenus.engine.healing;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.Release;
-import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.SchemaNames;
@@ -20,32 +23,32 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Heals the tables of a node whenever storage reports damage, and retries with backoff. Any thread.
+/// Heals a node's tables whenever storage reports damage, and retries with backoff. Any thread.
 public final class CorruptionHealer implements StorageEngine.Healer {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionHealer.class);
-    private static final long RETRY_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-    private static final long RETRY_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+    private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 10_000);
 
     private final Transfers transfers;
     private final TransferEnvironment environment;
+    private final BackgroundTask task;
 
     // Of the round that runs.
     private final Map<TableStore, TableHealing> healings = new LinkedHashMap<>();
-    private long retryNanos = RETRY_NANOS_MIN;
-
-    // Guarded by this.
-    private boolean isActive; // a round runs or is scheduled
-    private boolean isWantedAgain;
+    private String error = "";
 
     private CorruptionHealer(Transfers transfers) {
         this.transfers = transfers;
         environment = transfers.environment();
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define("corruption_healing", "Replacing corrupt SSTables from other replicas")
+                        .runOn(environment.workers())
+                        .retryWith(BACKOFF)
+                        .build(this::round);
     }
 
     /// Heals what is damaged now, and all damage that storage finds later.
@@ -91,36 +94,10 @@ public final class CorruptionHealer implements StorageEngine.Healer {
 
     @Override
     public void onDamage() {
-        synchronized (this) {
-            isWantedAgain = isActive;
-            if (isActive) {
-                return;
-            }
-            isActive = true;
-        }
-        schedule(0);
+        task.schedule(0);
     }
 
-    private void schedule(long nanos) {
-        try {
-            environment.timer().after(nanos, this::startRound);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node is shutting down", e);
-        }
-    }
-
-    private void startRound() {
-        try {
-            environment.workers().execute(Callbacks.logged(this::round));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node is shutting down", e);
-        }
-    }
-
-    private void round() {
-        synchronized (this) {
-            isWantedAgain = false;
-        }
+    private Next round() {
         List<TableStore> tables = new ArrayList<>(environment.storage().tables());
         tables.removeIf(table -> !TableHealing.isNeeded(table));
         tables.sort(Comparator.comparing(TableStore::toString));
@@ -131,15 +108,7 @@ public final class CorruptionHealer implements StorageEngine.Healer {
         for (TableStore table : tables) {
             hasFailed |= !heal(table);
         }
-        long pause = hasFailed ? retryNanos : 0;
-        retryNanos = Math.clamp(2 * pause, RETRY_NANOS_MIN, RETRY_NANOS_MAX);
-        synchronized (this) {
-            isActive = hasFailed || isWantedAgain;
-            if (!isActive) {
-                return;
-            }
-        }
-        schedule(pause);
+        return hasFailed ? Next.failed(error) : Next.IDLE;
     }
 
     /// @return false if it has to be retried
@@ -156,7 +125,7 @@ public final class CorruptionHealer implements StorageEngine.Healer {
                 end(table);
                 healing = new TableHealing(transfers, table);
                 healings.put(table, healing);
-                retryNanos = RETRY_NANOS_MIN;
+                task.resetBackoff();
                 // A write in the lost blocks may still be on its way to the other replicas.
                 healing.transfer().pause(environment.timeouts().write().toNanos());
             }
@@ -168,6 +137,7 @@ public final class CorruptionHealer implements StorageEngine.Healer {
                 return true; // the node is shutting down
             }
             String why = String.valueOf(e.getMessage());
+            error = "Table %s: %s".formatted(table, why);
             if (healing == null || healing.transfer().setObstacle(why)) {
                 LOG.warn("Cannot heal table {} yet: {}; retrying", table, why);
             }
@@ -176,7 +146,7 @@ public final class CorruptionHealer implements StorageEngine.Healer {
     }
 
     /// The table has lost its other replicas since a file was discarded.
-    private static boolean acceptLoss(TableStore table) {
+    private boolean acceptLoss(TableStore table) {
         MissingRanges missing = table.missingRanges();
         if (missing == null) {
             return true;
@@ -189,6 +159,7 @@ public final class CorruptionHealer implements StorageEngine.Healer {
             return true;
         } catch (IOException e) {
             LOG.warn("Cannot update {} of table {}; retrying", MissingRanges.FILE_NAME, table, e);
+            error = "Table %s: %s".formatted(table, e);
             return false;
         }
     }

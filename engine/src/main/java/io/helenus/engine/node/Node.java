@@ -16,6 +16,7 @@ import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.node.backup.NodeRestore;
 import io.helenus.engine.node.maintenance.NodeActivation;
 import io.helenus.engine.node.maintenance.NodeRepair;
+import io.helenus.engine.node.maintenance.NodeTaskStatus;
 import io.helenus.engine.node.maintenance.NodeViewBuilds;
 import io.helenus.engine.node.monitoring.NodeStatistics;
 import io.helenus.engine.node.service.NodeContext;
@@ -135,7 +136,7 @@ public final class Node implements AutoCloseable {
                                 local,
                                 statistics.metrics()));
         parts.add("unlogged tables", opened.stored()::flushUnlogged);
-        NodeUpkeep upkeep = new NodeUpkeep(threads);
+        NodeUpkeep upkeep = new NodeUpkeep(threads, node.tasks());
         upkeep.watch(
                 statistics.metrics(),
                 new ClockWatch(opened.clock()::systemMicros, node.nanoTime(), LOG::warn));
@@ -151,6 +152,7 @@ public final class Node implements AutoCloseable {
                         "administration",
                         new NodeAdmin(opened, node, parts, peers, statistics, queries));
         services.add("activation", new NodeActivation(node, peers::transfers));
+        services.add("task status", new NodeTaskStatus(node));
         peers.wire(
                 node,
                 local,
@@ -159,7 +161,7 @@ public final class Node implements AutoCloseable {
                 List.of(replicas, hints),
                 services::connect);
         upkeep.finishBatches(node.coordinator());
-        upkeep.moveColdSSTables(services.add("cold storage", new NodeColdStorage(node, files)));
+        services.add("cold storage", new NodeColdStorage(node, files));
 
         catalog.setVirtualTables(
                 NodeVirtualTables.of(node.schemas()::current, services.virtualTables()));

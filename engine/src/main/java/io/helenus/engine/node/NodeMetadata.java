@@ -4,6 +4,7 @@ import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.admin.RebuildRoutes;
 import io.helenus.engine.admin.TopologyRoutes;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
@@ -79,6 +80,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     private final NodeIdentity identity;
     private final ScheduledExecutorService owner;
     private final Timer timer;
+    private final BackgroundTasks tasks;
     private final ExecutorService applier;
     private final MetadataService service;
     private final LocalMember member;
@@ -98,7 +100,8 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             MetadataHistory history,
             NodeIdentity identity,
             List<TableSchema> views,
-            NodeEnvironment environment) {
+            NodeEnvironment environment,
+            BackgroundTasks tasks) {
         this.options = options;
         this.log = log;
         this.history = history;
@@ -109,6 +112,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         joinMarker = new JoinMarker(files);
         owner = executors.scheduler("helenus-metadata");
         timer = NodeThreads.timer(owner);
+        this.tasks = tasks.withTimer(timer);
         applier = executors.bounded("helenus-metadata-apply", 1, Integer.MAX_VALUE, 0);
         service =
                 new MetadataService(
@@ -117,7 +121,8 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
                         self(),
                         views,
                         options.cluster().agreement(),
-                        new MetadataEnvironment(owner, applier, timer, nanoTime, random));
+                        new MetadataEnvironment(
+                                owner, applier, timer, nanoTime, random, this.tasks));
         member = new LocalMember(options, identity, service, random);
         servingStop = new ServingStop(files, this::leaveLog, options.operations().death());
         service.whenForked(servingStop::stopAndBlockRestart);
@@ -172,7 +177,10 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     ///
     /// @throws IOException if the directory cannot be read or is of another cluster
     static NodeMetadata open(
-            NodeOptions options, NodeEnvironment environment, List<TableSchema> views)
+            NodeOptions options,
+            NodeEnvironment environment,
+            BackgroundTasks tasks,
+            List<TableSchema> views)
             throws IOException {
         RandomGenerator random = environment.random();
         MetadataFiles directory =
@@ -183,7 +191,9 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         try {
             MetadataHistory history = new MetadataHistory(log, views);
             NodeIdentity identity = LocalMember.identity(history.identity(), options, random);
-            made = new NodeMetadata(options, directory, log, history, identity, views, environment);
+            made =
+                    new NodeMetadata(
+                            options, directory, log, history, identity, views, environment, tasks);
             made.begin();
             return made;
         } catch (IOException | RuntimeException e) {
@@ -217,7 +227,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         MemberBalancer balancer =
                 new MemberBalancer(
                         service,
-                        timer,
+                        tasks,
                         service::isUp,
                         options.cluster().membership().replaceMemberAfter());
         follow(balancer::changed);
@@ -488,7 +498,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
     void resumeOperations(LongFunction<CompletionStage<?>> decommission) throws IOException {
         rebuild.resume();
         follow(
-                new OperationResumer(service, membership, timer, service::isUp, decommission)
+                new OperationResumer(service, membership, tasks, service::isUp, decommission)
                         ::changed);
     }
 

@@ -148,7 +148,8 @@ final class NodePeers implements NodeService {
                                 node.nanoTime(),
                                 options.cluster().timeouts(),
                                 options.cluster().streamBytesPerSecond(),
-                                options.operations().roomBytesMin()),
+                                options.operations().roomBytesMin(),
+                                node.tasks()),
                         node.coordinator().sync(),
                         node.compactions(),
                         node.metadataFiles());
@@ -164,7 +165,7 @@ final class NodePeers implements NodeService {
                         agreed.service(),
                         agreed.steps(),
                         opened.threads().requests().orElse(opened.threads().queuedWrites()),
-                        agreed.timer(),
+                        opened.tasks().withTimer(agreed.timer()),
                         moves,
                         this::isUp);
         agreed.service().addListener((_, after) -> relocations.changed(after));

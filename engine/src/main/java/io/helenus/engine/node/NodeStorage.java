@@ -7,6 +7,7 @@ import io.helenus.commitlog.LogAgentRunner;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayReport;
 import io.helenus.engine.archive.ArchiveDirectory;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.node.backup.NodeArchive;
 import io.helenus.engine.node.backup.NodeLocation;
@@ -109,7 +110,8 @@ final class NodeStorage {
     /// Before the schema service listens to the cluster.
     ///
     /// @return null if the node does not archive
-    @Nullable NodeArchive openArchive(ClusterMetadata cluster) throws IOException {
+    @Nullable NodeArchive openArchive(ClusterMetadata cluster, BackgroundTasks tasks)
+            throws IOException {
         Path directory = options.dataDirectory().resolve(ArchiveDirectory.NAME);
         NodeFiles files = environment.files();
         NodeLocation location = files.location();
@@ -120,6 +122,7 @@ final class NodeStorage {
                     cluster,
                     directory,
                     NodeThreads.timer(threads.ticks()),
+                    tasks,
                     environment);
         }
         if (files.storage().exists(directory)) {

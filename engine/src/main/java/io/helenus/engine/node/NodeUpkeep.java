@@ -1,9 +1,11 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.clock.ClockWatch;
 import io.helenus.engine.coordinator.Coordinator;
 import io.helenus.engine.metrics.NodeMetrics;
-import io.helenus.engine.node.backup.NodeColdStorage;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.storage.StorageEngine;
 import java.io.IOException;
@@ -11,21 +13,22 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// What a node looks after again and again, in its ticking thread. A failure does not end what is to come.
+/// Runs a node's short periodic tasks on its tick thread. A task that fails runs again after its usual interval.
 final class NodeUpkeep {
     private static final Logger LOG = LoggerFactory.getLogger(NodeUpkeep.class);
     private static final long TICK_MILLIS = 1_000;
 
-    /// Between two looks at the room on the disks, which fast writers fill in a few seconds.
-    private static final long ROOM_MILLIS = 200;
+    /// Fast writers fill the reserve of a disk in a few seconds.
+    private static final long FREE_SPACE_MILLIS = 200;
 
     private static final long EXPIRY_MILLIS = 10_000;
-    private static final long COLD_MILLIS = 5_000;
     private static final long METRICS_MILLIS = 5_000;
 
     private final NodeThreads threads;
+    private final BackgroundTasks tasks;
 
-    NodeUpkeep(NodeThreads threads) {
+    NodeUpkeep(NodeThreads threads, BackgroundTasks tasks) {
+        this.tasks = tasks;
         this.threads = threads;
     }
 
@@ -35,18 +38,23 @@ final class NodeUpkeep {
             NodeCompaction compaction,
             FailureGuard guard,
             Runnable saveTimestamp) {
-        repeat(TICK_MILLIS, "timestamps", saveTimestamp);
-        repeat(TICK_MILLIS, "memtables", engine::tick);
-        repeat(TICK_MILLIS, "compactions", compaction::tick);
-        repeat(ROOM_MILLIS, "free disk space", guard::look);
+        repeat(TICK_MILLIS, "timestamp_save", "Saving the latest write timestamp", saveTimestamp);
+        repeat(
+                TICK_MILLIS,
+                "memtable_check",
+                "Starting the memtable flushes that are due",
+                engine::tick);
+        repeat(
+                TICK_MILLIS,
+                "compaction_check",
+                "Starting the compactions that are due",
+                compaction::tick);
+        repeat(FREE_SPACE_MILLIS, "disk_space_check", "Checking free disk space", guard::look);
         repeat(
                 EXPIRY_MILLIS,
-                "snapshots",
+                "snapshot_expiry",
+                "Deleting expired snapshots",
                 () -> threads.storage().execute(() -> deleteExpired(engine)));
-    }
-
-    void moveColdSSTables(NodeColdStorage cold) {
-        repeat(COLD_MILLIS, "cold storage", cold::tick);
     }
 
     void finishBatches(Coordinator coordinator) {
@@ -54,32 +62,42 @@ final class NodeUpkeep {
         if (coordinator.transactions().wereEverUsed()) {
             threads.requests().useVirtualThreads();
         }
-        repeat(TICK_MILLIS, "logged batches", coordinator::finishBatches);
+        repeat(
+                TICK_MILLIS,
+                "batchlog_replay",
+                "Starting batchlog replay and transaction recovery",
+                coordinator::finishBatches);
     }
 
-    /// What an operator wants to know.
+    /// Starts the tasks that only monitor the node.
     void watch(NodeMetrics metrics, ClockWatch clock) {
-        repeat(TICK_MILLIS, "the clock", clock::look);
-        repeat(METRICS_MILLIS, "metrics", metrics::tick);
-        repeat(METRICS_MILLIS, "slow queries", metrics.slowQueries()::tick);
+        repeat(TICK_MILLIS, "clock_check", "Watching the wall clock for jumps", clock::look);
+        repeat(METRICS_MILLIS, "metrics_update", "Updating rates and histograms", metrics::tick);
+        repeat(
+                METRICS_MILLIS,
+                "slow_query_log",
+                "Logging slow queries",
+                metrics.slowQueries()::tick);
     }
 
-    private void repeat(long millis, String what, Runnable task) {
-        Runnable guarded =
-                () -> {
+    private void repeat(long millis, String name, String description, Runnable work) {
+        long nanos = TimeUnit.MILLISECONDS.toNanos(millis);
+        tasks.define(name, description)
+                .retryWith(Backoff.fixed(nanos))
+                .build(() -> {
                     try {
-                        task.run();
-                    } catch (RuntimeException | Error e) { // or the task would never run again
+                        work.run();
+                        return Next.after(nanos);
+                    } catch (RuntimeException | Error e) {
                         LOG.error(
-                                "The periodic task for {} failed; it runs again in {} ms",
-                                what,
+                                "The periodic task {} failed; it runs again in {} ms",
+                                name,
                                 millis,
                                 e);
+                        return Next.failed(e.toString());
                     }
-                };
-        var _ =
-                threads.ticks()
-                        .scheduleWithFixedDelay(guarded, millis, millis, TimeUnit.MILLISECONDS);
+                })
+                .schedule(nanos);
     }
 
     private static void deleteExpired(StorageEngine engine) {

@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.cql.CqlParser;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
@@ -56,6 +57,7 @@ record OpenedNode(
         NodeEnvironment environment,
         ClockGuard clock,
         NodeThreads threads,
+        BackgroundTasks tasks,
         MetadataFiles metadataFiles,
         FailureGuard guard,
         StorageLog events,
@@ -83,6 +85,7 @@ record OpenedNode(
         LongSupplier wallMicros = clock::micros;
         takeDirectories(options, files, parts);
         NodeThreads threads = openThreads(options, nanoTime, parts, ports);
+        BackgroundTasks tasks = new BackgroundTasks(NodeThreads.timer(threads.ticks()), nanoTime);
         FailureGuard guard = newGuard(options, threads);
         StorageLog events = new StorageLog(guard, nanoTime);
         NodeStorage stored =
@@ -101,7 +104,7 @@ record OpenedNode(
                         timeUuids,
                         ownership);
         NodeMetadata agreed =
-                NodeMetadata.open(options, environment, NodeVirtualTables.systemViews());
+                NodeMetadata.open(options, environment, tasks, NodeVirtualTables.systemViews());
         parts.add("metadata log", agreed);
         ownership.follow(agreed.service(), compacting.compactions());
         compacting.follow(agreed.service());
@@ -114,7 +117,7 @@ record OpenedNode(
         parts.add("prepared statements", prepared);
         OperationsOptions operations = options.operations();
         FunctionRuntime functions = new FunctionRuntime(operations.functions(), nanoTime);
-        NodeArchive archive = stored.openArchive(agreed.service());
+        NodeArchive archive = stored.openArchive(agreed.service(), tasks);
         SchemaService definitions =
                 SchemaService.open(
                         agreed,
@@ -134,6 +137,7 @@ record OpenedNode(
                 environment,
                 clock,
                 threads,
+                tasks,
                 metadataFiles,
                 guard,
                 events,
@@ -213,13 +217,15 @@ record OpenedNode(
                         scheduler.replicaReads(
                                 threads.readers(),
                                 executors.virtualThreadPerTask("helenus-replica-read")),
-                        scheduler);
+                        scheduler,
+                        tasks);
         return new NodeContext(
                 options.operations().settings(),
                 environment.nanoTime(),
                 wallMicros(),
                 environment.random(),
                 timer(),
+                tasks,
                 executors,
                 metadataFiles,
                 agreed.service(),

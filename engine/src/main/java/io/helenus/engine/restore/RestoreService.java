@@ -1,6 +1,10 @@
 package io.helenus.engine.restore;
 
 import com.github.davidmoten.aws.lw.client.Client;
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.error.CqlException;
@@ -22,7 +26,6 @@ import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.transfer.RangeSet;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -35,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,12 +50,13 @@ public final class RestoreService implements TableRestorer {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreService.class);
     static final int JOBS_MAX = 2;
     private static final int STATEMENTS_MAX = 16;
-    private static final Duration SUPERVISION_INTERVAL = Duration.ofMillis(500);
+    private static final long SUPERVISION_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final RestoreEnvironment environment;
     private final Waiter waiter;
     private final RestoreKeys keys;
     private final RestoreSupervisor supervisor;
+    private final BackgroundTask supervision;
     private final Semaphore statements = new Semaphore(STATEMENTS_MAX);
 
     // Guarded by this. A job is in the map until its thread has finished with it.
@@ -59,9 +64,6 @@ public final class RestoreService implements TableRestorer {
 
     /// By table. It spares the node the ranges that it has restored when a ring change gives it more.
     private final Map<UUID, Restored> restored = new HashMap<>();
-
-    /// Wakes the supervisor; null while its thread does not run.
-    private @Nullable CompletableFuture<Void> changed;
 
     private boolean isStopped;
 
@@ -76,6 +78,12 @@ public final class RestoreService implements TableRestorer {
         environment.schemas().addListener(missed);
         missed.markAll(environment.schemas().current());
         supervisor = new RestoreSupervisor(environment, keys, missed, waiter);
+        BackgroundTasks tasks = environment.coordinator().environment().tasks();
+        supervision =
+                tasks.define("restore_supervision", "Completing parallel restores")
+                        .runOn(environment.threads())
+                        .retryWith(Backoff.fixed(SUPERVISION_NANOS))
+                        .build(this::supervise);
     }
 
     /// Before the messenger is started.
@@ -95,6 +103,7 @@ public final class RestoreService implements TableRestorer {
     public synchronized void stop() {
         isStopped = true;
         waiter.stop();
+        supervision.stop();
         jobs.values().forEach(RestoreJob::stop);
     }
 
@@ -259,11 +268,8 @@ public final class RestoreService implements TableRestorer {
                 start(new RestoreJob(environment, keys, table, schema.epoch(), ranges));
             }
         }
-        if (changed != null) {
-            changed.complete(null);
-        } else if (tables(schema).anyMatch(supervisor::concerns)) {
-            changed = new CompletableFuture<>();
-            environment.threads().execute(this::supervise);
+        if (tables(schema).anyMatch(supervisor::concerns)) {
+            supervision.wake();
         }
     }
 
@@ -328,28 +334,23 @@ public final class RestoreService implements TableRestorer {
         reconcile();
     }
 
-    /// Runs until no table concerns the supervisor.
-    private void supervise() {
-        try {
-            while (true) {
-                List<TableSchema> tables;
-                CompletableFuture<Void> next = new CompletableFuture<>();
-                synchronized (this) {
-                    tables =
-                            tables(environment.schemas().current())
-                                    .filter(supervisor::concerns)
-                                    .toList();
-                    changed = tables.isEmpty() ? null : next;
-                }
-                if (tables.isEmpty()) {
-                    return;
-                }
-                supervisor.check(tables);
-                boolean _ = waiter.isDoneWithin(next, SUPERVISION_INTERVAL);
-            }
-        } catch (CancellationException _) {
-            LOG.debug("The node is shutting down");
+    private Next supervise() {
+        List<TableSchema> tables =
+                tables(environment.schemas().current()).filter(supervisor::concerns).toList();
+        if (tables.isEmpty()) {
+            return Next.IDLE;
         }
+        try {
+            supervisor.check(tables);
+        } catch (CancellationException _) {
+            return Next.IDLE; // the node is shutting down
+        }
+        return tables.stream()
+                .map(supervisor::obstacle)
+                .filter(Objects::nonNull)
+                .findFirst()
+                .map(Next::failed)
+                .orElse(Next.after(SUPERVISION_NANOS));
     }
 
     private void delete(Path path) {

@@ -1,11 +1,14 @@
 package io.helenus.engine.topology;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.OperationChecks;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.compaction.OwnedTokens;
-import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.placement.OwnedRanges;
 import io.helenus.engine.schema.KeyspaceSchema;
@@ -26,7 +29,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -50,6 +52,7 @@ final class AutomaticCleanup {
     private final TransferEnvironment environment;
     private final Compactions compactions;
     private final UUID self;
+    private final BackgroundTask task;
     private final StaleRanges stale; // guarded by this, as the rest
     private final Set<String> dropping = new HashSet<>(); // keyspaces; never iterated
     private long layout; // counts changes; an attempt for an earlier one ends
@@ -60,13 +63,21 @@ final class AutomaticCleanup {
         this.compactions = compactions;
         self = environment.cluster().hostId();
         stale = new StaleRanges(files);
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define(
+                                "auto_cleanup",
+                                "Removing the rows of token ranges that this node has lost")
+                        .runOn(environment.workers())
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::run);
     }
 
     /// Resumes a cleanup that the last process has not finished.
     static AutomaticCleanup start(
             TransferEnvironment environment, Compactions compactions, MetadataFiles files) {
         AutomaticCleanup cleanup = new AutomaticCleanup(environment, compactions, files);
-        cleanup.schedule(QUIET_NANOS);
+        cleanup.schedule();
         return cleanup;
     }
 
@@ -87,7 +98,7 @@ final class AutomaticCleanup {
                     "Cannot record the token ranges that this node has lost; run nodetool cleanup if it restarts before its cleanup",
                     e);
         }
-        schedule(QUIET_NANOS);
+        schedule();
     }
 
     private Map<String, RangeSet> lostRanges(ClusterState before, ClusterState after) {
@@ -187,18 +198,9 @@ final class AutomaticCleanup {
         return new RangeSet(OwnedRanges.of(state, keyspace, self));
     }
 
-    private synchronized void schedule(long nanos) {
+    private synchronized void schedule() {
         if (!stale.isEmpty()) {
-            long scheduled = layout;
-            environment.timer().after(nanos, () -> begin(scheduled));
-        }
-    }
-
-    private void begin(long scheduled) {
-        try {
-            environment.workers().execute(Callbacks.logged(() -> run(scheduled)));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("The node is shutting down", e);
+            task.runAfter(QUIET_NANOS);
         }
     }
 
@@ -206,11 +208,18 @@ final class AutomaticCleanup {
         return !stale.isEmpty() && layout == scheduled;
     }
 
-    private void run(long scheduled) {
+    private Next run() {
+        long scheduled;
+        synchronized (this) {
+            if (task.isScheduled()) {
+                return Next.IDLE; // ranges have moved again, and a new quiet period has begun
+            }
+            scheduled = layout;
+        }
         ClusterState state = environment.cluster().current();
         ClusterNode node = state == null ? null : state.node(self);
         if (state == null || node == null || !state.ringChanges().isEmpty()) {
-            return; // the end of that change schedules it again
+            return Next.IDLE; // the end of that change schedules it again
         }
         try {
             for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
@@ -221,7 +230,7 @@ final class AutomaticCleanup {
                                 owned(state, keyspace).complement(),
                                 scheduled,
                                 compactions::cleanup)) {
-                    return;
+                    return Next.IDLE;
                 }
             }
             finish(state, scheduled);
@@ -230,9 +239,10 @@ final class AutomaticCleanup {
                 LOG.warn(
                         "Automatic cleanup is incomplete: {}; retrying in a minute",
                         e.getMessage());
-                schedule(RETRY_NANOS);
+                return Next.failed(String.valueOf(e.getMessage()));
             }
         }
+        return Next.IDLE;
     }
 
     /// @return false if ranges have moved meanwhile

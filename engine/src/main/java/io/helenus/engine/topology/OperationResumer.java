@@ -1,5 +1,9 @@
 package io.helenus.engine.topology;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
@@ -9,13 +13,10 @@ import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.OperationKind;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.messaging.Timer;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -32,67 +33,68 @@ public final class OperationResumer {
 
     private final ClusterMetadata cluster;
     private final Membership membership;
-    private final Timer timer;
     private final Predicate<ClusterNode> isUp;
     private final LongFunction<CompletionStage<?>> decommission;
-    private final AtomicBoolean isWatching = new AtomicBoolean();
+    private final BackgroundTask task;
+    private boolean hasResumed; // the last run has; the next one only begins to watch again
 
     /// @param decommission resumes this node's decommission, which is in progress at the given epoch
     public OperationResumer(
             ClusterMetadata cluster,
             Membership membership,
-            Timer timer,
+            BackgroundTasks tasks,
             Predicate<ClusterNode> isUp,
             LongFunction<CompletionStage<?>> decommission) {
         this.cluster = cluster;
         this.membership = membership;
-        this.timer = timer;
         this.isUp = isUp;
         this.decommission = decommission;
+        task =
+                tasks.define(
+                                "topology_resume",
+                                "Resuming an interrupted decommission, move or removal")
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::check);
     }
 
     /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
-        // Below level 3 the state does not tell a decommission from a removal.
-        if (state.featureLevel() >= FeatureLevel.THREE
-                && state.nextToMove() != null
-                && isWatching.compareAndSet(false, true)) {
-            timer.after(CHECK_NANOS, this::check);
+        if (hasOperation(state)) {
+            task.schedule(CHECK_NANOS);
         }
     }
 
-    private void check() {
+    private static boolean hasOperation(ClusterState state) {
+        // Below level 3 the state does not tell a decommission from a removal.
+        return state.featureLevel() >= FeatureLevel.THREE && state.nextToMove() != null;
+    }
+
+    private Next check() {
         ClusterState state = cluster.state();
-        ClusterNode node = state.nextToMove();
+        ClusterNode node = hasResumed ? null : state.nextToMove();
         CompletionStage<?> resumed =
                 node == null || membership.isDriving(node.hostId()) ? null : resume(state, node);
+        hasResumed = resumed != null;
         if (node == null || resumed == null) {
-            watchAgain();
-            return;
+            return hasOperation(state) ? Next.after(CHECK_NANOS) : Next.IDLE;
         }
         LOG.info("Resuming the {} of node {}", OperationKind.of(state, node), node);
-        Callbacks.whenComplete(
-                resumed,
-                (result, failure) -> {
-                    String error = null;
-                    if (failure != null) {
-                        error =
-                                Objects.requireNonNullElse(failure.getCause(), failure)
-                                        .getMessage();
-                    } else if (result instanceof Outcome outcome
-                            && !(outcome instanceof Outcome.Unchanged)) {
-                        error = outcome.told("It was not committed");
-                    }
-                    if (error != null) {
-                        LOG.warn("The resumed operation of node {} has stopped: {}", node, error);
-                    }
-                    timer.after(error == null ? 0 : RETRY_NANOS, this::watchAgain);
-                });
+        return Next.when(resumed.handle((result, failure) -> ended(node, result, failure)));
     }
 
-    private void watchAgain() {
-        isWatching.set(false);
-        changed(cluster.state());
+    private static Next ended(
+            ClusterNode node, @Nullable Object result, @Nullable Throwable failure) {
+        String error = null;
+        if (failure != null) {
+            error = Objects.requireNonNullElse(failure.getCause(), failure).getMessage();
+        } else if (result instanceof Outcome outcome && !(outcome instanceof Outcome.Unchanged)) {
+            error = outcome.told("It was not committed");
+        }
+        if (error == null) {
+            return Next.after(0);
+        }
+        LOG.warn("The resumed operation of node {} has stopped: {}", node, error);
+        return Next.failed(error);
     }
 
     /// @return null if the operation is for another node to drive
@@ -117,13 +119,9 @@ public final class OperationResumer {
 
     private boolean drivesRemoval(ClusterState state, UUID coordinator) {
         ClusterNode driver = state.node(coordinator);
-        if (driver == null || !isUp.test(driver)) {
-            driver =
-                    state.nodes().values().stream()
-                            .filter(node -> node.state() == NodeState.NORMAL && isUp.test(node))
-                            .findFirst()
-                            .orElse(null);
-        }
-        return driver != null && driver.hostId().equals(cluster.hostId());
+        return driver != null && isUp.test(driver)
+                ? coordinator.equals(cluster.hostId())
+                : cluster.isLeader(
+                        state, node -> node.state() == NodeState.NORMAL && isUp.test(node));
     }
 }

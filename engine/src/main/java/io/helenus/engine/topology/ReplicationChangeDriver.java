@@ -1,19 +1,21 @@
 package io.helenus.engine.topology;
 
-import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.RelocationChange;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,16 +24,14 @@ import org.slf4j.LoggerFactory;
 /// change, and the next one starts over if it dies; two concurrent drivers are harmless.
 public final class ReplicationChangeDriver {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationChangeDriver.class);
-    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     private final ClusterMetadata cluster;
     private final TopologyChangeDriver steps;
-    private final Executor workers;
-    private final Timer timer;
     private final RangeMovements movements;
     private final Predicate<Endpoint> isUp;
-    private final AtomicBoolean looks = new AtomicBoolean(); // or will
-    private String obstacle = ""; // of the thread that works
+    private final BackgroundTask task;
+    private String obstacle = ""; // of the task
 
     /// @param workers run each task on a virtual thread
     /// @param isUp whether another node can be reached
@@ -39,49 +39,40 @@ public final class ReplicationChangeDriver {
             ClusterMetadata cluster,
             TopologyChangeDriver steps,
             Executor workers,
-            Timer timer,
+            BackgroundTasks tasks,
             RangeMovements movements,
             Predicate<Endpoint> isUp) {
         this.cluster = cluster;
         this.steps = steps;
-        this.workers = workers;
-        this.timer = timer;
         this.movements = movements;
         this.isUp = isUp;
+        // Only the leader takes a worker.
+        task =
+                tasks.define("replication_change", "Streaming data after a replication change")
+                        .onlyIf(() -> !cluster.state().relocations().isEmpty())
+                        .onLeader(this::isLeader, CHECK_NANOS)
+                        .retryWith(Backoff.fixed(CHECK_NANOS))
+                        .build(() ->
+                                Next.when(CompletableFuture.supplyAsync(this::relocate, workers)));
     }
 
-    /// To be called with the present state, and with each that comes.
+    /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
-        if (!state.relocations().isEmpty() && looks.compareAndSet(false, true)) {
-            timer.after(0, this::look);
+        if (!state.relocations().isEmpty()) {
+            task.schedule(0);
         }
     }
 
-    private void look() {
-        ClusterState state = cluster.state();
-        if (state.relocations().isEmpty()) {
-            looks.set(false);
-            changed(cluster.state()); // it may just have become another one
-        } else if (isFirst(state)) {
-            workers.execute(this::relocate);
-        } else {
-            timer.after(LOOK_NANOS, this::look);
-        }
+    private boolean isLeader() {
+        return cluster.isLeader(
+                cluster.state(),
+                node ->
+                        node.hostId().equals(cluster.hostId())
+                                || (node.state() == NodeState.NORMAL
+                                        && isUp.test(node.endpoint())));
     }
 
-    private boolean isFirst(ClusterState state) {
-        for (ClusterNode node : state.nodes().values()) {
-            if (node.hostId().equals(cluster.hostId())) {
-                return true;
-            }
-            if (node.state() == NodeState.NORMAL && isUp.test(node.endpoint())) {
-                return false;
-            }
-        }
-        return false;
-    }
-
-    private void relocate() {
+    private Next relocate() {
         String why = "";
         for (String keyspace : List.copyOf(cluster.state().relocations().keySet())) {
             try {
@@ -101,7 +92,7 @@ public final class ReplicationChangeDriver {
             LOG.warn("Cannot complete a replication change: {}; retrying", why);
         }
         obstacle = why;
-        timer.after(why.isEmpty() ? 0 : LOOK_NANOS, this::look);
+        return why.isEmpty() ? Next.after(0) : Next.failed(why);
     }
 
     private void move(ClusterState state, String keyspace) throws IOException {

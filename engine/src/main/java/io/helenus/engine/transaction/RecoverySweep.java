@@ -1,5 +1,7 @@
 package io.helenus.engine.transaction;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.paxos.LocalRegisters;
@@ -23,13 +25,14 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,8 +57,8 @@ final class RecoverySweep {
 
     private final TransactionServices services;
     private final RegisterWatchList watchList;
-    private final AtomicBoolean isSweeping = new AtomicBoolean();
-    private final AtomicBoolean isScanning = new AtomicBoolean();
+    private final BackgroundTask sweeping;
+    private final BackgroundTask scanning;
     private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
     private final Set<PaxosKey> inProgress = ConcurrentHashMap.newKeySet(); // never iterated
     private final Set<PaxosKey> reported = ConcurrentHashMap.newKeySet(); // never iterated
@@ -65,6 +68,7 @@ final class RecoverySweep {
     private final boolean hadTransactionalTable;
 
     private volatile long scannedPlacement = -1;
+    private volatile long placementToScan;
     private volatile long scannedNanos;
     private volatile boolean isUseNoted;
     private volatile long loggedNanos;
@@ -75,6 +79,8 @@ final class RecoverySweep {
         watchList = services.paxos().server().watchList();
         isUseNoted = wasUsedBefore();
         hadTransactionalTable = hasTransactionalTable();
+        scanning = task("transaction_scan", "Searching for unfinished transactions", this::scan);
+        sweeping = task("transaction_recovery", "Recovering unfinished transactions", this::sweep);
     }
 
     /// A node that has never had a transactional table starts no task at all.
@@ -102,36 +108,39 @@ final class RecoverySweep {
         long placement = services.environment().replicas().version();
         if (placement != scannedPlacement || services.nanoTime() - scannedNanos > SCAN_NANOS) {
             if (hasUsedRegisters() || hasTransactionalTable()) {
-                runAlone(isScanning, () -> scan(paxos, placement));
+                placementToScan = placement;
+                scanning.runIfIdle();
             } else {
                 scanned(placement);
             }
         }
         if (watchList.size() > 0) {
-            runAlone(isSweeping, () -> sweep(paxos));
+            sweeping.runIfIdle();
         }
     }
 
-    private void runAlone(AtomicBoolean isRunning, Runnable task) {
-        if (!isRunning.compareAndSet(false, true)) {
-            return;
+    private BackgroundTask task(String name, String description, Consumer<TableStore> work) {
+        return services.environment()
+                .tasks()
+                .define(name, description)
+                .runOn(services.environment().queued())
+                .build(() -> run(work));
+    }
+
+    private Next run(Consumer<TableStore> work) {
+        try {
+            work.accept(Objects.requireNonNull(services.storage().table(PaxosStateRow.table())));
+            return Next.IDLE;
+        } catch (RuntimeException e) {
+            warn("the search for them", e);
+            return Next.failed(e.toString());
         }
-        services.environment()
-                .queued()
-                .execute(() -> {
-                    try {
-                        task.run();
-                    } catch (RuntimeException e) {
-                        warn("the search for them", e);
-                    } finally {
-                        isRunning.set(false);
-                    }
-                });
     }
 
     /// The watch list lacks the registers from before a restart, those that were streamed to this node, and those of which
     /// it got only the commit.
-    private void scan(TableStore paxos, long placement) {
+    private void scan(TableStore paxos) {
+        long placement = placementToScan;
         noteUse();
         try (LocalRegisters registers = open(paxos)) {
             registers.watchUnsettled(watchList);

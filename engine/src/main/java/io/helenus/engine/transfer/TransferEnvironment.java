@@ -1,5 +1,6 @@
 package io.helenus.engine.transfer;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.placement.RequestTimeouts;
@@ -20,4 +21,5 @@ public record TransferEnvironment(
         LongSupplier nanoTime,
         RequestTimeouts timeouts,
         long bytesPerSecond,
-        long reservedBytes) {}
+        long reservedBytes,
+        BackgroundTasks tasks) {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.SchemaStatement;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
@@ -103,7 +104,9 @@ final class MetadataFixture implements Closeable {
                                 tasks::addLast,
                                 (_, action) -> timers.add(action),
                                 () -> nanos,
-                                new Random(7 + history.agreed().size())));
+                                new Random(7 + history.agreed().size()),
+                                new BackgroundTasks(
+                                        (_, action) -> timers.add(action), () -> nanos)));
         if (history.agreed().isEmpty()) {
             create(history.schema());
         } else {

@@ -39,6 +39,26 @@ class NodeViewsTest {
         }
     }
 
+    @Test
+    void backgroundTasksShowTheirState() throws IOException {
+        try (Helenus helenus =
+                Helenus.embedded()
+                        .dataDirectory(directory)
+                        .set("auto_repair_enabled", "false")
+                        .start()) {
+            LocalNode node = new LocalNode(helenus);
+            assertThat(
+                            node.query(
+                                            "SELECT state, runs, failures, last_error, next_run_at FROM system_views.background_tasks WHERE name = 'auto_repair'")
+                                    .lines())
+                    .containsExactly(
+                            "state text, runs bigint, failures int, last_error text, next_run_at timestamp",
+                            ": 'paused', 0, 0, null, null");
+            assertThat(node.query("SELECT name FROM system_views.background_tasks").lines())
+                    .contains(": 'cold_storage'", ": 'metadata_members'", ": 'memtable_check'");
+        }
+    }
+
     private static String setting(LocalNode node, String name) {
         String query = "SELECT value FROM system_views.settings WHERE name = '%s'".formatted(name);
         return String.join("", node.query(query).lines().stream().skip(1).toList());

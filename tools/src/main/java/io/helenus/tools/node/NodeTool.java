@@ -119,6 +119,7 @@ import picocli.CommandLine.Spec;
             MetricsCommands.ProxyHistograms.class,
             MetricsCommands.TpStats.class,
             RegistryCommand.class,
+            TasksCommand.class,
             MessageCommands.NetStats.class,
             MetricsCommands.TopPartitions.class,
             LoggingCommands.GetLoggingLevels.class,

@@ -114,6 +114,12 @@ final class LocationMarkerTest {
         try (BackupNode node = start(0, "mnt")) {
             assertThat(node.run(1, "create --name second")).contains("its marker is missing");
             assertThat(bare).isEmptyDirectory();
+            String check = " FROM system_views.background_tasks WHERE name = 'location_check'";
+            BackupNode.await(
+                    "the check has failed",
+                    () -> node.rows("SELECT state" + check).getFirst().contains("retrying"));
+            assertThat(node.rows("SELECT last_error" + check).getFirst())
+                    .contains("its marker is missing");
 
             mount(share);
             var _ = node.run(0, "create --name second");

@@ -1,12 +1,13 @@
 package io.helenus.engine.cluster.metadata;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,17 +20,22 @@ final class FeatureLevelUpgrade implements ClusterListener {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final ClusterMetadata cluster;
-    private final Timer timer;
     private final BiPredicate<ClusterNode, Integer> runsAtLevel;
-    private final AtomicBoolean inProgress = new AtomicBoolean();
+    private final BackgroundTask task;
 
     /// @param runsAtLevel whether another node is up and its connections show that it supports a level. A node
     ///     that is down may be in the middle of a rollback, whatever it announced last.
     FeatureLevelUpgrade(
-            ClusterMetadata cluster, Timer timer, BiPredicate<ClusterNode, Integer> runsAtLevel) {
+            ClusterMetadata cluster,
+            BackgroundTasks tasks,
+            BiPredicate<ClusterNode, Integer> runsAtLevel) {
         this.cluster = cluster;
-        this.timer = timer;
         this.runsAtLevel = runsAtLevel;
+        task =
+                tasks.define("feature_level_upgrade", "Raising the cluster's feature level")
+                        .onlyIf(this::isDue)
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::propose);
     }
 
     @Override
@@ -45,35 +51,31 @@ final class FeatureLevelUpgrade implements ClusterListener {
 
     /// Proposes the higher level if there is one, and retries until the cluster has it.
     void check() {
+        if (isDue()) {
+            task.runIfIdle();
+        }
+    }
+
+    private boolean isDue() {
         ClusterState state = cluster.current();
-        if (state == null
-                || !state.members().contains(cluster.hostId())
-                || cluster.halted() != null) {
-            return;
-        }
+        return state != null
+                && state.members().contains(cluster.hostId())
+                && cluster.halted() == null
+                && state.supportedFeatureLevel() > state.featureLevel();
+    }
+
+    private Next propose() {
+        ClusterState state = cluster.state();
         int level = state.supportedFeatureLevel();
-        if (level <= state.featureLevel() || !inProgress.compareAndSet(false, true)) {
-            return;
-        }
         boolean allRunIt =
                 state.nodes().values().stream()
                         .allMatch(node ->
                                 node.hostId().equals(cluster.hostId())
                                         || runsAtLevel.test(node, level));
-        if (allRunIt) {
-            Callbacks.whenComplete(
-                    cluster.propose(ClusterPlans.raiseFeatureLevel()), (_, _) -> checkLater());
-        } else {
-            checkLater();
-        }
-    }
-
-    private void checkLater() {
-        timer.after(
-                RETRY_NANOS,
-                () -> {
-                    inProgress.set(false);
-                    check();
-                });
+        Next again = Next.after(RETRY_NANOS);
+        return allRunIt
+                ? Next.when(
+                        cluster.propose(ClusterPlans.raiseFeatureLevel()).handle((_, _) -> again))
+                : again;
     }
 }

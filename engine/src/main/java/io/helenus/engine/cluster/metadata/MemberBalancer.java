@@ -1,22 +1,26 @@
 package io.helenus.engine.cluster.metadata;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.MemberPlacement;
 import io.helenus.engine.cluster.agreement.Outcome;
-import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.messaging.Timer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,10 +35,9 @@ public final class MemberBalancer {
     private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ClusterMetadata cluster;
-    private final Timer timer;
     private final Predicate<ClusterNode> isUp;
     private final long checksToChange;
-    private final AtomicBoolean isRunning = new AtomicBoolean();
+    private final BackgroundTask task;
 
     // Of the check that runs.
     private final Set<UUID> unreliable = new TreeSet<>();
@@ -46,41 +49,48 @@ public final class MemberBalancer {
     /// @param replaceAfter how long a member may be down before it is replaced
     public MemberBalancer(
             ClusterMetadata cluster,
-            Timer timer,
+            BackgroundTasks tasks,
             Predicate<ClusterNode> isUp,
             Duration replaceAfter) {
         this.cluster = cluster;
-        this.timer = timer;
+        task =
+                tasks.define("metadata_members", "Choosing the metadata members")
+                        .retryWith(Backoff.fixed(CHECK_NANOS))
+                        .build(this::check);
         this.isUp = isUp;
         checksToChange = 1 + Math.ceilDiv(replaceAfter.toNanos(), CHECK_NANOS);
     }
 
     /// To be called with the present state, and with each later one.
     public void changed(ClusterState state) {
-        if (state.nodes().size() > 1
-                && state.featureLevel() >= FeatureLevel.THREE
-                && isRunning.compareAndSet(false, true)) {
-            timer.after(CHECK_NANOS, this::check);
+        if (isNeeded(state)) {
+            task.schedule(CHECK_NANOS);
         }
     }
 
-    private void check() {
+    private static boolean isNeeded(ClusterState state) {
+        return state.nodes().size() > 1 && state.featureLevel() >= FeatureLevel.THREE;
+    }
+
+    private Next check() {
         ClusterState state = cluster.state();
         if (cluster.halted() != null) {
-            return;
+            return stop();
         }
-        long live = liveMembers(state);
-        if (2 * live > state.members().size()) {
-            observe(state);
-            balance(state);
-        } else {
-            checkLater();
+        if (2 * liveMembers(state) <= state.members().size()) {
+            return checkLater();
         }
+        observe(state);
+        return Next.when(balance(state));
     }
 
-    private void checkLater() {
-        isRunning.set(false);
-        changed(cluster.state());
+    private Next checkLater() {
+        return isNeeded(cluster.state()) ? Next.after(CHECK_NANOS) : Next.IDLE;
+    }
+
+    private Next stop() {
+        task.stop();
+        return Next.IDLE;
     }
 
     private long liveMembers(ClusterState state) {
@@ -103,7 +113,7 @@ public final class MemberBalancer {
         }
     }
 
-    private void balance(ClusterState state) {
+    private CompletionStage<Next> balance(ClusterState state) {
         Set<UUID> distrusted = Set.copyOf(unreliable); // the planner runs on another thread
         ClusterPlanner planner =
                 latest ->
@@ -112,24 +122,20 @@ public final class MemberBalancer {
                                         latest, isUp, node -> isReliable(latest, node, distrusted))
                                 : null;
         if (planner.plan(state) == null) {
-            checkLater();
-            return;
+            return CompletableFuture.completedStage(checkLater());
         }
-        Callbacks.whenComplete(
-                cluster.propose(planner),
-                (outcome, failure) -> {
-                    if (failure != null) {
-                        return; // the node is shutting down
-                    }
-                    if (outcome instanceof Outcome.Committed(_, ClusterState after)) {
-                        LOG.info(
-                                "The metadata members are now {}",
-                                after.members().stream().map(after.nodes()::get).toList());
-                        balance(after);
-                    } else {
-                        checkLater();
-                    }
-                });
+        return cluster.propose(planner).handle(this::proposed).thenCompose(next -> next);
+    }
+
+    private CompletionStage<Next> proposed(@Nullable Outcome outcome, @Nullable Throwable failure) {
+        if (outcome instanceof Outcome.Committed(_, ClusterState after)) {
+            LOG.info(
+                    "The metadata members are now {}",
+                    after.members().stream().map(after.nodes()::get).toList());
+            return balance(after);
+        }
+        // A proposal fails only while the node shuts down.
+        return CompletableFuture.completedStage(failure == null ? checkLater() : stop());
     }
 
     /// A member that has returned before it was replaced stays one.
@@ -139,11 +145,7 @@ public final class MemberBalancer {
     }
 
     private boolean leads(ClusterState state) {
-        return state.members().stream()
-                .map(state.nodes()::get)
-                .filter(isUp)
-                .findFirst()
-                .filter(first -> first.hostId().equals(cluster.hostId()))
-                .isPresent();
+        return cluster.isLeader(
+                state, node -> state.members().contains(node.hostId()) && isUp.test(node));
     }
 }

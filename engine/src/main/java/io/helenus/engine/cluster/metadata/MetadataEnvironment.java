@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.metadata;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.messaging.Timer;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -16,4 +17,5 @@ public record MetadataEnvironment(
         Executor applier,
         Timer timer,
         LongSupplier nanoTime,
-        RandomGenerator random) {}
+        RandomGenerator random,
+        BackgroundTasks tasks) {}

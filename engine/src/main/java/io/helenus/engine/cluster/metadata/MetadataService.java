@@ -124,7 +124,7 @@ public final class MetadataService implements ClusterMetadata {
                         self,
                         environment.random(),
                         views);
-        upgrade = new FeatureLevelUpgrade(this, environment.timer(), this::runsAtLevel);
+        upgrade = new FeatureLevelUpgrade(this, environment.tasks(), this::runsAtLevel);
         listeners.add(upgrade);
     }
 

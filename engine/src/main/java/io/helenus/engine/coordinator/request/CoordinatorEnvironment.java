@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator.request;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.fairness.ServiceLevelScheduler;
 import io.helenus.engine.messaging.Timer;
@@ -49,7 +50,8 @@ public record CoordinatorEnvironment(
         RequestTimeouts timeouts,
         Executor queued,
         Executor readers,
-        ServiceLevelScheduler scheduler) {
+        ServiceLevelScheduler scheduler,
+        BackgroundTasks tasks) {
     /// Microseconds since 1970.
     public LongSupplier wallMicros() {
         return clock::micros;
@@ -89,6 +91,7 @@ public record CoordinatorEnvironment(
                 RequestTimeouts.DEFAULT,
                 executor,
                 executor,
-                ServiceLevelScheduler.withoutLevels());
+                ServiceLevelScheduler.withoutLevels(),
+                new BackgroundTasks((_, _) -> {}, () -> 0));
     }
 }

@@ -2,6 +2,7 @@ package io.helenus.engine.node.backup;
 
 import io.helenus.engine.admin.AdminRoute;
 import io.helenus.engine.admin.NodeControl;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.backup.BackupEnvironment;
 import io.helenus.engine.backup.BackupRepository;
 import io.helenus.engine.backup.BackupRoutes;
@@ -21,7 +22,6 @@ import io.helenus.gossip.Endpoint;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
 
 /// Gives a node's cluster backups their threads, clocks and schedule. Does nothing without `backup_location`.
 public final class BackupWiring implements NodeService {
-    private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private static final long IDLE_SECONDS = 60;
     private static final long END_SECONDS = 10;
 
     private final @Nullable Wired wired;
-    private final Timer timer;
-    private volatile boolean isClosed;
+    private final BackgroundTasks tasks;
+    private @Nullable BackupSchedule schedule;
 
     private record Wired(
             BackupService service,
@@ -48,7 +48,7 @@ public final class BackupWiring implements NodeService {
     /// @param archive null if the node does not archive
     public BackupWiring(
             NodeContext node, @Nullable NodeLocation location, @Nullable NodeArchive archive) {
-        timer = node.timer();
+        tasks = node.tasks();
         if (location == null) {
             wired = null;
             return;
@@ -66,7 +66,7 @@ public final class BackupWiring implements NodeService {
                         cluster,
                         storage,
                         archive == null
-                                ? newThrottle(location, node.nanoTime(), timer)
+                                ? newThrottle(location, node.nanoTime(), node.timer())
                                 : archive.throttle(),
                         workers,
                         isUp,
@@ -80,7 +80,7 @@ public final class BackupWiring implements NodeService {
                         new BackupService(environment),
                         settings,
                         workers,
-                        new LocationMonitor(location, cluster, workers, timer),
+                        new LocationMonitor(location, cluster, workers, tasks),
                         messages -> location.peers().connect(messages, isUp, workers));
     }
 
@@ -118,25 +118,18 @@ public final class BackupWiring implements NodeService {
         wired.monitor().start();
         Settings settings = wired.settings();
         if (settings.backupInterval().isPositive()) {
-            repeat(wired.service().schedule(settings.backupInterval(), settings.backupRetention()));
+            schedule =
+                    wired.service()
+                            .schedule(settings.backupInterval(), settings.backupRetention(), tasks);
         }
-    }
-
-    private void repeat(BackupSchedule schedule) {
-        timer.after(
-                TICK_NANOS,
-                () -> {
-                    if (!isClosed) {
-                        repeat(schedule);
-                        schedule.tick();
-                    }
-                });
     }
 
     /// Interrupts running backups; they can be resumed.
     @Override
     public void close() {
-        isClosed = true;
+        if (schedule != null) {
+            schedule.stop();
+        }
         if (wired != null) {
             var _ = wired.workers().shutdownNow();
             NodeThreads.awaitEnd(wired.workers(), END_SECONDS);

@@ -1,15 +1,17 @@
 package io.helenus.engine.node.backup;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.location.LocationGuard;
 import io.helenus.engine.location.MissingArchiveKeys;
-import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.metrics.registry.MetricSnapshot;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,54 +25,50 @@ final class LocationMonitor {
 
     private final NodeLocation location;
     private final ClusterMetadata cluster;
-    private final Executor workers;
-    private final Timer timer;
+    private final long intervalNanos;
+    private final BackgroundTask task;
     private final MissingArchiveKeys search;
     private volatile boolean isAvailable = true;
     private volatile Set<String> missingKeys = Set.of();
-    private volatile boolean hasSearched;
+    private boolean hasSearched; // of the task
+    private long checks; // of the task
 
     /// @param workers their shutdown ends the checks
-    LocationMonitor(NodeLocation location, ClusterMetadata cluster, Executor workers, Timer timer) {
+    LocationMonitor(
+            NodeLocation location,
+            ClusterMetadata cluster,
+            Executor workers,
+            BackgroundTasks tasks) {
         this.location = location;
         this.cluster = cluster;
-        this.workers = workers;
-        this.timer = timer;
+        intervalNanos = location.settings().archive().uploadInterval().toNanos();
+        task =
+                tasks.define("location_check", "Checking backup_location and the archive's keys")
+                        .runOn(workers)
+                        .retryWith(Backoff.fixed(intervalNanos))
+                        .build(this::check);
         search = new MissingArchiveKeys(location.archive());
     }
 
     void start() {
-        submit(0);
+        task.wake();
     }
 
-    private void submit(long number) {
-        try {
-            workers.execute(() -> check(number));
-        } catch (RejectedExecutionException _) {
-            // The node is stopping.
+    private Next check() {
+        long number = checks++;
+        ClusterState state = cluster.current();
+        if (state == null) {
+            return Next.after(intervalNanos);
         }
-    }
-
-    private void check(long number) {
-        try {
-            ClusterState state = cluster.current();
-            if (state != null) {
-                checkMarker();
-                // Not at once: a node that has just started considers the others down.
-                if (isAvailable && number % CHECKS_PER_KEY_SEARCH == 1) {
-                    searchKeys(state);
-                }
-            }
-        } finally {
-            if (!Thread.currentThread().isInterrupted()) {
-                timer.after(
-                        location.settings().archive().uploadInterval().toNanos(),
-                        () -> submit(number + 1));
-            }
+        Next next = checkMarker();
+        // Not at once: a node that has just started considers the others down.
+        if (isAvailable && number % CHECKS_PER_KEY_SEARCH == 1) {
+            searchKeys(state);
         }
+        return next;
     }
 
-    private void checkMarker() {
+    private Next checkMarker() {
         LocationGuard guard = location.guard();
         try {
             if (guard != null) {
@@ -80,11 +78,13 @@ final class LocationMonitor {
                 LOG.info("The location {} is available again", location.store().location());
             }
             isAvailable = true;
+            return Next.after(intervalNanos);
         } catch (IOException e) {
             if (isAvailable && !Thread.currentThread().isInterrupted()) {
                 LOG.error("Backups, the archive and cold storage are stopped: {}", e.getMessage());
             }
             isAvailable = false;
+            return Next.failed(String.valueOf(e.getMessage()));
         }
     }
 

@@ -8,6 +8,7 @@ import io.helenus.engine.archive.ClusterArchiveSync;
 import io.helenus.engine.archive.format.ArchiveStore;
 import io.helenus.engine.archive.read.ArchiveParts;
 import io.helenus.engine.archive.read.ArchiveReader;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.messaging.Timer;
@@ -34,6 +35,7 @@ public final class NodeArchive implements AutoCloseable {
     private final ArchiveOptions options;
     private final ClusterMetadata cluster;
     private final ExecutorService threads;
+    private final Timer timer;
     private final Throttle throttle;
     private final ArchiveEnvironment environment;
     private final ArchiveReader reader;
@@ -47,8 +49,10 @@ public final class NodeArchive implements AutoCloseable {
             ClusterMetadata cluster,
             Path directory,
             Timer timer,
+            BackgroundTasks tasks,
             NodeEnvironment machine) {
         this.cluster = cluster;
+        this.timer = timer;
         options = location.settings().archive();
         // At most one thread for each worker.
         threads = machine.executors().onDemand("helenus-archive", IDLE_SECONDS);
@@ -65,7 +69,7 @@ public final class NodeArchive implements AutoCloseable {
                         directory,
                         cluster.hostId(),
                         threads,
-                        timer,
+                        tasks,
                         machine.random());
         reader =
                 new ArchiveReader(
@@ -88,7 +92,7 @@ public final class NodeArchive implements AutoCloseable {
     public void attach(CommitLog log) {
         Archiver made = new Archiver(options, environment, log);
         archiver = made;
-        sync = new ClusterArchiveSync(made, cluster, environment.timer());
+        sync = new ClusterArchiveSync(made, cluster, timer);
     }
 
     /// After the replay, and before any write.

@@ -48,7 +48,8 @@ public final class NodeColdStorage implements NodeService {
                                 mover(files, cluster.hostId()),
                                 thread,
                                 node.nanoTime(),
-                                node.wallMicros()));
+                                node.wallMicros(),
+                                node.tasks()));
         ColdLayer installed = layer;
         if (installed != null) {
             thread.execute(() -> loadCache(installed));
@@ -84,8 +85,9 @@ public final class NodeColdStorage implements NodeService {
         }
     }
 
-    public void tick() {
-        service.tick();
+    @Override
+    public void prepare() {
+        service.start();
     }
 
     @Override

@@ -45,7 +45,8 @@ public final class NodeRepair implements NodeService {
                                 threads,
                                 node.timer(),
                                 node.nanoTime(),
-                                node.random()),
+                                node.random(),
+                                node.tasks()),
                         settings,
                         node.metadataFiles());
     }

@@ -1,5 +1,6 @@
 package io.helenus.engine.node.service;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.Settings;
@@ -21,6 +22,7 @@ import java.util.random.RandomGenerator;
 /// @param nanoTime monotonic
 /// @param wallMicros microseconds since 1970
 /// @param timer runs its actions on the node's one tick thread, so they must not block
+/// @param tasks schedules a service's background work, and shows it in `nodetool tasks`
 /// @param executors a service shuts down the executors that it creates
 /// @param metadataFiles the node's directory for small persistent state
 /// @param isUp whether the failure detector considers another node up
@@ -30,6 +32,7 @@ public record NodeContext(
         LongSupplier wallMicros,
         RandomGenerator random,
         Timer timer,
+        BackgroundTasks tasks,
         ExecutorFactory executors,
         MetadataFiles metadataFiles,
         ClusterMetadata cluster,

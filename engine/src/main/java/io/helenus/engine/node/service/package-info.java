@@ -10,7 +10,8 @@
 ///
 /// # Adding a background job
 ///
-/// 1. Write the job and its `NodeService` in a new package.
+/// 1. Write the job and its `NodeService` in a new package. Its loop is a `BackgroundTask` from `NodeContext.tasks`,
+///    which gives it scheduling, backoff, leader selection, pausing and a row in `nodetool tasks`.
 /// 2. Add it to the list in `Node`'s constructor. Its position decides when it starts and stops.
 /// 3. Declare its setting in `config.Setting`, and read it from `NodeContext.settings`.
 /// 4. Return the route of its `nodetool` command from `routes`; the command itself is in the module `tools`.

@@ -4,6 +4,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.AttachedIndexesTable;
+import io.helenus.engine.schema.system.BackgroundTasksTable;
 import io.helenus.engine.schema.system.CacheKeyTables;
 import io.helenus.engine.schema.system.CompactionTables;
 import io.helenus.engine.schema.system.HotPartitionsTable;
@@ -61,6 +62,7 @@ public final class NodeVirtualTables {
         views.addAll(RestoreTables.definitions());
         views.add(MetricsTable.definition());
         views.add(HotPartitionsTable.definition());
+        views.add(BackgroundTasksTable.definition());
         views.add(AttachedIndexesTable.definition());
         views.add(IndexFilesTable.definition());
         views.addAll(PeerTableSource.definitions());

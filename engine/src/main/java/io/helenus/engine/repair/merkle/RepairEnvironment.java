@@ -1,5 +1,6 @@
 package io.helenus.engine.repair.merkle;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.messaging.Timer;
 import io.helenus.engine.placement.ClusterReplicas;
 import io.helenus.engine.placement.RequestTimeouts;
@@ -23,7 +24,8 @@ public record RepairEnvironment(
         Executor threads,
         Timer timer,
         LongSupplier nanoTime,
-        RandomGenerator random) {
+        RandomGenerator random,
+        BackgroundTasks tasks) {
 
     /// Since 1970, by the clock that stamps verifications.
     public long nowMillis() {

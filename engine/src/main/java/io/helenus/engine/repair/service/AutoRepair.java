@@ -1,5 +1,9 @@
 package io.helenus.engine.repair.service;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Backoff;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.placement.ReplicaNode;
 import io.helenus.engine.repair.RepairTopology;
@@ -10,7 +14,7 @@ import io.helenus.engine.schema.TableSchema;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.RejectedExecutionException;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +29,8 @@ final class AutoRepair {
     /// missed writes, which an overloaded cluster would otherwise run without a break.
     private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    private static final long CHECK_NANOS =
+            TimeUnit.MILLISECONDS.toNanos(RepairSchedule.CHECK_MILLIS_MAX);
     private static final int REST_FACTOR = 4;
     private static final long WARNING_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -33,14 +39,9 @@ final class AutoRepair {
     private final RepairSettings settings;
     private final RepairSchedule schedule;
     private final long createdAtNanos;
-    private volatile boolean isEnabled;
-
-    // Guarded by this.
-    private boolean isStarted;
-    private boolean isRunning;
-    private boolean isWoken;
-    private boolean hasMissedWrites;
-    private long timerNumber;
+    private final BackgroundTask task;
+    private volatile boolean isStarted;
+    private boolean hasMissedWrites; // guarded by this
 
     // Of the running thread.
     private final Map<String, Long> warnedAtNanos = new HashMap<>();
@@ -55,29 +56,36 @@ final class AutoRepair {
         this.environment = environment;
         this.settings = settings;
         this.schedule = schedule;
-        isEnabled = settings.isAutomatic();
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define("auto_repair", "Running anti-entropy repair")
+                        .runOn(environment.threads())
+                        .onlyIf(this::isNeeded)
+                        .whilePaused(this::pausedStep)
+                        .retryWith(Backoff.fixed(CHECK_NANOS))
+                        .build(this::step);
+        task.setPaused(!settings.isAutomatic());
         createdAtNanos = environment.nanoTime().getAsLong();
         restUntilNanos = createdAtNanos;
     }
 
     boolean isEnabled() {
-        return isEnabled;
+        return !task.isPaused();
     }
 
     void setEnabled(boolean enabled) {
-        isEnabled = enabled;
+        task.setPaused(!enabled);
         wake();
     }
 
     void start() {
-        synchronized (this) {
-            isStarted = true;
-        }
+        isStarted = true;
         wake();
     }
 
-    synchronized void stop() {
+    void stop() {
         isStarted = false;
+        task.stop();
     }
 
     /// This node has missed writes for which there are no hints.
@@ -93,74 +101,26 @@ final class AutoRepair {
 
     /// Checks the schedule now.
     void wake() {
+        if (isNeeded()) {
+            task.wake();
+        }
+    }
+
+    private boolean isNeeded() {
         ClusterState state = environment.topology().state();
-        synchronized (this) {
-            if (!isStarted || state == null || state.nodes().size() == 1) {
-                return;
-            }
-            isWoken = true;
-            if (isRunning) {
-                return;
-            }
-            isRunning = true;
-        }
-        try {
-            environment.threads().execute(this::run);
-        } catch (RejectedExecutionException _) {
-            stop(); // the node is shutting down
-        }
+        return isStarted && state != null && state.nodes().size() > 1;
     }
 
-    private void run() {
-        long waitNanos = TimeUnit.MILLISECONDS.toNanos(RepairSchedule.CHECK_MILLIS_MAX);
-        try {
-            while (takeWakeUp()) {
-                waitNanos = step();
-            }
-        } finally {
-            sleep(waitNanos);
-        }
-    }
-
-    private synchronized boolean takeWakeUp() {
-        boolean wasWoken = isWoken && isStarted;
-        isWoken = false;
-        return wasWoken;
-    }
-
-    private synchronized void sleep(long nanos) {
-        isRunning = false;
-        long number = ++timerNumber;
-        if (isStarted) {
-            environment
-                    .timer()
-                    .after(
-                            isWoken ? 0 : nanos,
-                            () -> {
-                                if (isLatest(number)) {
-                                    wake();
-                                }
-                            });
-        }
-    }
-
-    private synchronized boolean isLatest(long number) {
-        return number == timerNumber;
+    private Next pausedStep() {
+        warnOfHeldTombstones();
+        return Next.after(CHECK_NANOS);
     }
 
     /// Runs at most one job.
-    ///
-    /// @return the time until the next step
-    private long step() {
-        ClusterState state = environment.topology().state();
-        long waitNanos = TimeUnit.MILLISECONDS.toNanos(RepairSchedule.CHECK_MILLIS_MAX);
-        if (state == null) {
-            return waitNanos;
-        }
+    private Next step() {
+        ClusterState state = Objects.requireNonNull(environment.topology().state());
+        long waitNanos = CHECK_NANOS;
         warnOfHeldTombstones();
-        if (!isEnabled) {
-            return waitNanos;
-        }
         if (hasMissedWrites() && RepairTopology.isVerifying(state)) {
             long now = environment.nanoTime().getAsLong();
             boolean isSettled =
@@ -168,22 +128,31 @@ final class AutoRepair {
                             || environment.replicas().others().stream().allMatch(ReplicaNode::isUp);
             if (isSettled && now - restUntilNanos >= 0) {
                 repairMissedWrites(state);
-                return 0;
+                return Next.after(0);
             }
             waitNanos = Math.max(SETTLE_NANOS / 10, restUntilNanos - now);
         }
         RepairSchedule.Next next = schedule.next(state);
         RepairJob.Plan plan = next.plan();
         if (plan == null) {
-            return Math.min(waitNanos, TimeUnit.MILLISECONDS.toNanos(next.waitMillis()));
+            return Next.after(
+                    Math.min(waitNanos, TimeUnit.MILLISECONDS.toNanos(next.waitMillis())));
         }
         TableSchema table = plan.segments().getFirst().table();
-        RepairProgress result = service.runHere(plan);
+        RepairProgress result = run(plan);
         schedule.ended(table, result.state() != State.COMPLETED);
         if (result.state() == State.FAILED && mayWarn("failed " + table)) {
             LOG.warn("Automatic repair failed and will be retried: {}", result.message());
         }
-        return 0;
+        return Next.after(0);
+    }
+
+    private RepairProgress run(RepairJob.Plan plan) {
+        RepairProgress result = service.runHere(plan);
+        if (result.state() == State.FAILED) {
+            task.reportError(result.message());
+        }
+        return result;
     }
 
     private synchronized boolean hasMissedWrites() {
@@ -208,7 +177,7 @@ final class AutoRepair {
                         0);
         if (!plan.segments().isEmpty()) {
             long began = environment.nanoTime().getAsLong();
-            RepairProgress _ = service.runHere(plan);
+            RepairProgress _ = run(plan);
             long ended = environment.nanoTime().getAsLong();
             restUntilNanos = ended + Math.max(SETTLE_NANOS, REST_FACTOR * (ended - began));
         }

@@ -1,5 +1,8 @@
 package io.helenus.engine.repair.service;
 
+import io.helenus.engine.background.BackgroundTask;
+import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.background.Next;
 import io.helenus.engine.messaging.Message;
 import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.messaging.Messenger;
@@ -15,7 +18,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers the nodes for which this one has dropped hints, and asks each to repair itself as soon as it is up. Any
@@ -26,12 +28,18 @@ final class MissedWrites {
     private final RepairEnvironment environment;
     private final Runnable repairThisNode;
     private final Set<UUID> hosts = new ConcurrentSkipListSet<>();
-    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final BackgroundTask task;
     private volatile @Nullable Messenger messenger;
 
     MissedWrites(RepairEnvironment environment, Runnable repairThisNode) {
         this.environment = environment;
         this.repairThisNode = repairThisNode;
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define(
+                                "repair_requests",
+                                "Requesting repair of nodes whose hints were dropped")
+                        .build(this::check);
     }
 
     void connect(Messenger messages) {
@@ -47,17 +55,11 @@ final class MissedWrites {
     /// Called for every dropped hint, so it is cheap for a known host.
     void add(UUID host) {
         if (!hosts.contains(host) && hosts.add(host)) {
-            schedule();
+            task.schedule(CHECK_NANOS);
         }
     }
 
-    private void schedule() {
-        if (!hosts.isEmpty() && isScheduled.compareAndSet(false, true)) {
-            environment.timer().after(CHECK_NANOS, this::check);
-        }
-    }
-
-    private void check() {
+    private Next check() {
         Messenger messages = messenger;
         for (UUID host : List.copyOf(hosts)) {
             ReplicaNode node = environment.replicas().node(host);
@@ -79,8 +81,7 @@ final class MissedWrites {
                         new Acknowledgement(host));
             }
         }
-        isScheduled.set(false);
-        schedule();
+        return hosts.isEmpty() ? Next.IDLE : Next.after(CHECK_NANOS);
     }
 
     private final class Acknowledgement implements ResponseHandler {

@@ -7,7 +7,7 @@
 /// | `RepairRequest`, `RepairProgress`, `RepairSettings` | what a job is to do, how far it is, and the node's settings |
 /// | `RepairJob` | repairs a list of segments, with retries, on one to four repair threads |
 /// | `SegmentPlanner` | divides token ranges into segments of about 64 MiB |
-/// | `AutoRepair` | runs one background job at a time; woken by timers and metadata changes |
+/// | `AutoRepair` | runs one background job at a time; a `BackgroundTask` that metadata changes also wake |
 /// | `RepairSchedule` | which ranges are due, and at what rate to read them |
 /// | `MissedWrites` | asks a node to repair itself after this one has dropped a hint for it |
 /// | `RepairHistory` | the latest jobs, in memory and in a file |

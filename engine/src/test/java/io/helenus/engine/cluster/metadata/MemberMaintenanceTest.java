@@ -6,6 +6,7 @@ import static io.helenus.engine.cluster.metadata.ServiceCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.ClusterFixture;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
@@ -108,7 +109,10 @@ final class MemberMaintenanceTest {
         for (Member node : nodes.values()) {
             MemberBalancer balancer =
                     new MemberBalancer(
-                            node.service, cluster::after, node.service::isUp, replaceAfter);
+                            node.service,
+                            new BackgroundTasks(cluster::after, () -> 0),
+                            node.service::isUp,
+                            replaceAfter);
             node.service.addListener((_, after) -> balancer.changed(after));
             balancer.changed(node.service.state());
         }

@@ -5,6 +5,7 @@ import static io.helenus.engine.cluster.ClusterFixture.endpoint;
 import static io.helenus.engine.cluster.ClusterFixture.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.agreement.Outcome;
@@ -255,7 +256,12 @@ final class MetadataServiceTest {
                             List.of(),
                             AgreementSettings.DEFAULT,
                             new MetadataEnvironment(
-                                    _ -> {}, _ -> {}, (_, _) -> {}, () -> 0, new Random(9)));
+                                    _ -> {},
+                                    _ -> {},
+                                    (_, _) -> {},
+                                    () -> 0,
+                                    new Random(9),
+                                    new BackgroundTasks((_, _) -> {}, () -> 0)));
             restarted.restore(history);
             return history.dropped(restarted.state().schema()).stream()
                     .map(dropped -> dropped.table().id())

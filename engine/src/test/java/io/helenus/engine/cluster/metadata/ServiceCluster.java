@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.metadata;
 
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.ClusterFixture;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
@@ -178,7 +179,8 @@ final class ServiceCluster implements AutoCloseable {
                                     task -> after(0, task),
                                     ServiceCluster.this::after,
                                     () -> nanos,
-                                    new Random(number + 31 * order)));
+                                    new Random(number + 31 * order),
+                                    new BackgroundTasks(ServiceCluster.this::after, () -> nanos)));
             messenger =
                     new Messenger(
                             this,

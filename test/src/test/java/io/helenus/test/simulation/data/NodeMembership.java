@@ -59,7 +59,7 @@ final class NodeMembership {
         membership = new Membership(cluster, join, steps, process::later, threads, isUp);
         membership.movesRowsWith(movements, handover);
         resumer =
-                new OperationResumer(cluster, membership, process::later, isUp, this::decommission);
+                new OperationResumer(cluster, membership, process.tasks, isUp, this::decommission);
     }
 
     private static ClusterPlans.Joining joining(ClusterNode self) {

@@ -7,6 +7,7 @@ import io.helenus.commitlog.LogAgent;
 import io.helenus.engine.activation.ActivationService;
 import io.helenus.engine.auth.Authorizer;
 import io.helenus.engine.auth.AuthorizerOptions;
+import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.clock.ClockGuard;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
@@ -84,6 +85,7 @@ public final class NodeProcess {
     private static final long TURN_NANOS_MAX = MILLI / 20;
 
     final DataNode node;
+    final BackgroundTasks tasks = new BackgroundTasks(this::later, this::nanoTime);
     private final DataCluster cluster;
     private final Simulation simulation;
     private final long clockNanos; // what its monotonic clock is ahead of the simulation
@@ -287,7 +289,8 @@ public final class NodeProcess {
                                 cluster.timeouts(),
                                 threads,
                                 task -> later(0, () -> onDisk(task)),
-                                ServiceLevelScheduler.withoutLevels()));
+                                ServiceLevelScheduler.withoutLevels(),
+                                tasks));
         started = coordinator;
         QueryProcessor queries = queries(catalog, coordinator);
         IssuedTimestamps timestamps = IssuedTimestamps.open(node.disk.metadata(METADATA));
@@ -405,7 +408,7 @@ public final class NodeProcess {
                 new TopologyChangeDriver(epochs, this::later, this::nanoTime, cluster.timeouts());
         ReplicationChangeDriver relocating =
                 new ReplicationChangeDriver(
-                        epochs, steps, threads, this::later, movements, service::isUp);
+                        epochs, steps, threads, tasks, movements, service::isUp);
         relocations = relocating;
         relocating.changed(node.state());
         membership =
@@ -437,7 +440,8 @@ public final class NodeProcess {
                                 this::nanoTime,
                                 cluster.timeouts(),
                                 0,
-                                0),
+                                0,
+                                tasks),
                         coordinator.sync(),
                         storage.compactions(),
                         node.disk.metadata(METADATA));
@@ -458,7 +462,8 @@ public final class NodeProcess {
                             threads,
                             this::later,
                             this::nanoTime,
-                            random);
+                            random,
+                            tasks);
             repair = new RepairService(environment, settings, node.disk.metadata(METADATA));
             repair.connect(messages);
             repair.start(handoff);
