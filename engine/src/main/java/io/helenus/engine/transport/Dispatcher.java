@@ -380,6 +380,9 @@ final class Dispatcher {
         Request detached = request.detach();
         byte[] id = request.resultMetadataId;
         detached.resultMetadataId = id == null ? null : id.clone();
+        if (detached.asked != null) {
+            loop.spare().holds(detached.asked.heldBytes());
+        }
         Deferred ticket = track(client);
         ticket.work(detached, work);
         long now = loop.shared.nanoTime.getAsLong();

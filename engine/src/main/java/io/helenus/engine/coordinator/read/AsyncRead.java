@@ -42,6 +42,11 @@ public final class AsyncRead implements ResponseWaiter {
         wake();
     }
 
+    /// The memory that the read holds while it waits for the other replicas.
+    public int heldBytes() {
+        return (int) Math.min(rows.earlyBytes(), Integer.MAX_VALUE / 2);
+    }
+
     @Override
     public void wake() {
         Runnable then;

@@ -56,6 +56,7 @@ public final class ReadExecutor implements AutoCloseable {
     /// As [#open], but as a replicated read, which replaces each replica that fails. Waits for other nodes.
     public RowAccess openOnReplicas(ReadCommand command, ConsistencyLevel level) {
         return new ReplicaReadMerger(calls, command, level, new BlockingWaiter())
+                .charged()
                 .profiledBy(profile);
     }
 

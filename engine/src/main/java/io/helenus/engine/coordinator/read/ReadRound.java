@@ -408,6 +408,14 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
         return hasOmissions;
     }
 
+    synchronized long responseBytes() {
+        long bytes = 0;
+        for (int i = 0; i < answers.size(); i++) {
+            bytes += answers.get(i).length();
+        }
+        return bytes;
+    }
+
     synchronized boolean isOver() {
         return answers.size() >= required || open == 0;
     }

@@ -1,5 +1,6 @@
 package io.helenus.engine.coordinator.read;
 
+import io.helenus.engine.budget.Charge;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.coordinator.request.ReplicaClient;
 import io.helenus.engine.coordinator.request.ResponseWaiter;
@@ -38,6 +39,12 @@ public final class ReplicaReadMerger implements RowAccess {
     private static final int ANSWER_BYTES_MIN = 256 << 10;
     private static final int ANSWER_BYTES_MAX = 4 << 20;
 
+    /// The size of a response is known only when it has arrived, so the charge limits concurrency and refuses no read: the
+    /// least is taken before the first request, and the most fits any budget.
+    private static final int CHARGE_BYTES_MIN = 64 << 10;
+
+    private static final int CHARGE_BYTES_MAX = 4 << 20;
+
     /// A range that all have answered, up to a key.
     private record Fetched(ReadRound.Result result, int section) {}
 
@@ -56,6 +63,8 @@ public final class ReplicaReadMerger implements RowAccess {
     private final Map<Integer, Fetched> fetched = new HashMap<>(); // by range
     private final RangeReadAhead scanned;
     private int ahead;
+    private boolean isCharged;
+    private long chargedBytes;
     private int rowsMax;
     private int bytesMax = ANSWER_BYTES_MIN;
     private final ByteWriter row = new ByteWriter(0);
@@ -114,6 +123,30 @@ public final class ReplicaReadMerger implements RowAccess {
             into.onReplicatedRead();
         }
         return this;
+    }
+
+    /// Charges the responses to the calling thread's request, which may wait for memory. Call [#close] afterwards.
+    ReplicaReadMerger charged() {
+        isCharged = true;
+        charge(CHARGE_BYTES_MIN);
+        return this;
+    }
+
+    private void charge(long bytes) {
+        long more = Math.min(bytes, CHARGE_BYTES_MAX) - chargedBytes;
+        if (more > 0) {
+            Charge.memory(more, "the responses of replicas");
+            chargedBytes += more;
+        }
+    }
+
+    /// The size of the responses that [#askForAll] has received so far, which are usually this node's own.
+    long earlyBytes() {
+        long bytes = 0;
+        for (int i = 0; early != null && i < early.rounds().size(); i++) {
+            bytes += early.rounds().get(i).responseBytes();
+        }
+        return bytes;
     }
 
     /// Where the keys begin that are behind a row and its elements.
@@ -298,6 +331,9 @@ public final class ReplicaReadMerger implements RowAccess {
             profile.countResponses();
         }
         ReadRound.Result result = round.result();
+        if (isCharged) {
+            charge(2 * round.responseBytes()); // with the copy of the current row
+        }
         boolean mayLackTombstones =
                 command.table().purgesAfterRepair() && !result.question().grace().isEndless();
         boolean hasOmissions = round.hasOmissions();
@@ -434,7 +470,10 @@ public final class ReplicaReadMerger implements RowAccess {
     }
 
     @Override
-    public void close() {}
+    public void close() {
+        Charge.refund(chargedBytes);
+        chargedBytes = 0;
+    }
 
     /// Over one range, or, in a scan, over one after the other.
     private final class Cursor implements RowCursor {
