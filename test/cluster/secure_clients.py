@@ -102,7 +102,7 @@ ERRORS = {
     },
     "tools": {
         "password": "authentication failed: " + BAD_CREDENTIALS,
-        "anonymous": "requires authentication|asks for a user name",
+        "anonymous": "requires authentication|requires a user name",
         "permission": "User nobody has no (SELECT|MODIFY) permission",
         "authority": "the server's certificate is not trusted",
         "expired": "the server's certificate expired at 2020",

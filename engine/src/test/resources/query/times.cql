@@ -67,7 +67,7 @@ DELETE FROM t USING TTL 5 WHERE k = 4;
 | ! 2000 line 1:20 mismatched input 'TTL' expecting K_TIMESTAMP (DELETE FROM t USING [TTL]...)
 UPDATE t USING TIMESTAMP 1 AND TTL 2 AND TIMESTAMP 3 SET v = 1 WHERE k = 4;
 | done
-@ ! 2000 line 1:41 USING names one thing twice
+@ ! 2000 line 1:41 USING specifies the same option twice
 BEGIN BATCH USING TIMESTAMP 500 INSERT INTO t (k, v) VALUES (5, 1); UPDATE t SET w = 'b' WHERE k = 5; INSERT INTO t (k, v) VALUES (6, 6); APPLY BATCH;
 | done
 SELECT k, v, w, writetime(v), writetime(w) FROM t WHERE k IN (5, 6);

@@ -66,7 +66,7 @@ UPDATE t USING TIMESTAMP 20 AND TTL 100 SET v = 3 WHERE k = 1 AND c = 1;
 | done
 UPDATE t USING TIMESTAMP 1 AND TIMESTAMP 2 SET v = 3 WHERE k = 1 AND c = 1;
 | done
-@ ! 2000 line 1:31 USING names one thing twice
+@ ! 2000 line 1:31 USING specifies the same option twice
 DELETE v FROM t USING TTL 5 WHERE k = 1 AND c = 1;
 | ! 2000 line 1:22 mismatched input 'TTL' expecting K_TIMESTAMP (DELETE v FROM t USING [TTL]...)
 DELETE FROM t USING TIMESTAMP 1 AND TTL 5 WHERE k = 1 AND c = 1;

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 
-/// Writes through to the file. Nothing is kept in memory, so there is nothing to touch or to flush.
+/// Segment memory that writes through to the file. Nothing is buffered, so there are no pages to touch or flush.
 final class ChannelMemory extends SegmentMemory {
     private final LogFile file;
 

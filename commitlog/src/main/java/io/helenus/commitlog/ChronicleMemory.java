@@ -9,8 +9,8 @@ import net.openhft.chronicle.bytes.MappedFile;
 import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import net.openhft.chronicle.core.io.ReferenceOwner;
 
-/// One Chronicle Bytes mapping over the whole segment. It writes without bounds or liveness checks of
-/// the JVM's, so the rule of [SegmentMemory] about closing is what keeps the process alive.
+/// Segment memory that is one Chronicle Bytes mapping of the whole segment. Its writes bypass the JVM's bounds and
+/// liveness checks, so violating the rule of [SegmentMemory] about closing crashes the process.
 final class ChronicleMemory extends SegmentMemory {
     private static final List<String> OPENED =
             List.of("java.lang", "java.lang.reflect", "java.nio", "java.io", "sun.nio.ch");

@@ -14,14 +14,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// One append log in one directory. See the package's documentation for files and guarantees.
+/// An append-only log in one directory. The package documentation describes its files and guarantees.
 ///
-/// Threads: any thread may call any method, except that [#replay] is for the one that starts the
-/// node, and [#close] waits for a force that is under way. [#append] and the rest of what event loops
-/// call never park: the critical section is a spin lock around claim, copy and publication of one
-/// record, so that all earlier bytes of a segment are written whenever a position is returned. The
-/// checksum is computed before it; encryption, which depends on the position, runs inside. What else changes while the log runs is grouped below by who may
-/// change it.
+/// Any thread may call any method, except that [#replay] is for the thread that starts the node. [#close] waits for an
+/// fsync in progress. [#append] and the other methods that event loops call never park. The critical section is a spin
+/// lock around the allocation, copying and publication of one record, so all earlier bytes of a segment are written
+/// whenever a position is returned. The checksum is computed before the critical section; encryption depends on the
+/// position and runs inside it. The other mutable fields are grouped below by the thread that may change them.
 public final class CommitLog implements AutoCloseable {
     private static final VarHandle LOCK;
     private static final VarHandle TAIL;

@@ -1,7 +1,7 @@
 package io.helenus.commitlog;
 
-/// There is no prepared room for this record yet. Nothing was appended; try again when
-/// [CommitLog#whenMayAppend] says so. Thrown on hot paths, so it has no stack trace.
+/// No segment space has been prepared for this record yet. Nothing was appended; retry when [CommitLog#whenMayAppend]
+/// signals. Thrown on hot paths, so it has no stack trace.
 public final class CommitLogBusyException extends CommitLogException {
     CommitLogBusyException(int recordBytes) {
         super(

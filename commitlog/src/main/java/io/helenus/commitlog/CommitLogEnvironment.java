@@ -5,13 +5,12 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
-/// All that may differ between two runs of a log.
+/// The injected dependencies of a commit log.
 ///
 /// @param nanoClock monotonic nanoseconds
 /// @param wallMicros microseconds since 1970
 /// @param archiver called with each full segment
-/// @param archiveExecutor where the archiver runs; it may block as long as it likes if this is not the
-///     thread of the prepare agent
+/// @param archiveExecutor runs the archiver, which may block indefinitely unless this is the prepare agent's thread
 public record CommitLogEnvironment(
         LogFiles files,
         LongSupplier nanoClock,

@@ -2,7 +2,7 @@ package io.helenus.commitlog;
 
 import org.jspecify.annotations.Nullable;
 
-/// What the log cannot do, and why.
+/// A commit log operation failed.
 public class CommitLogException extends RuntimeException {
     public CommitLogException(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -1,7 +1,7 @@
 package io.helenus.commitlog;
 
-/// There is no room for this record, and none can be prepared: the cause says why. Nothing was
-/// appended. Preparation is tried again every second, so this may heal.
+/// There is no space for this record and none can be prepared; the cause gives the reason. Nothing was appended.
+/// Preparation is retried every second, so the condition may be temporary.
 public final class CommitLogFullException extends CommitLogException {
     CommitLogFullException(int recordBytes, Throwable cause) {
         super(

@@ -3,7 +3,7 @@ package io.helenus.commitlog;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What a log has to say to its owner. Called by the agents' threads; must not block or throw.
+/// Receives the events of a commit log. Called on the agents' threads; must not block or throw.
 public interface CommitLogListener {
     /// A write or a force failed. The log takes no more appends; nothing heals it but a restart.
     void onFailure(CommitLogException failure);

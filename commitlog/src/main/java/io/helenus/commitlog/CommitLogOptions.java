@@ -9,17 +9,17 @@ import java.util.Objects;
 ///
 /// @param segmentBytes size of each segment file, a multiple of 4096
 /// @param segmentKind how segments are written
-/// @param firstSegmentKind the same, for the segment that [CommitLog#open] itself makes. It differs by
-///     default when `segmentKind` is `MAPPED`: the classes of Chronicle Bytes take 0.2 s to load, which
-///     the second segment, made in the background, spends unnoticed
+/// @param firstSegmentKind the same, for the segment that [CommitLog#open] creates. It differs by default when
+///     `segmentKind` is `MAPPED`: the classes of Chronicle Bytes take 0.2 s to load, and the second segment pays that
+///     cost in the background
 /// @param syncMode when writes may be acknowledged
-/// @param syncPeriod the longest that appended bytes stay unforced, in every mode
-/// @param groupWindow the shortest time between the starts of two forces that somebody waits for, in
-///     modes `PERIODIC` and `GROUP`
+/// @param syncPeriod the longest time that appended bytes stay unsynced, in every mode
+/// @param groupWindow the shortest time between the starts of two fsyncs that writes wait for, in modes `PERIODIC` and
+///     `GROUP`
 /// @param totalBytesMax above this, the listener is asked for flushes of the oldest dirty tables
 /// @param pooledSegmentsMax how many unneeded segment files are kept for reuse
-/// @param startAfter a position that new records must come after, for instance the highest one that
-///     any table says it has flushed; [LogPosition#ZERO] if the directory alone decides
+/// @param startAfter a position that new records must come after, for instance the highest flushed position of any
+///     table; [LogPosition#ZERO] if the directory alone decides
 public record CommitLogOptions(
         Path directory,
         int segmentBytes,

@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads segments, for [CommitLog#replay], for tools, and for restoring from an archive. Belongs to
-/// the thread that calls it; memory is bounded by the largest record.
+/// Reads segments for [CommitLog#replay], for tools, and for restoring from an archive. Confined to the calling thread.
+/// Its memory is bounded by the largest record.
 public final class CommitLogReplay {
     /// A visitor that also hears which of the files a record is from.
     interface IndexedVisitor {

@@ -1,14 +1,14 @@
 package io.helenus.commitlog;
 
-/// Figures of one log at one moment, for metrics.
+/// A snapshot of a commit log's metrics.
 ///
-/// @param totalBytes size of all segment files, the spare one included
-/// @param segments how many there are
-/// @param unforcedBytes appended and not durable yet; an estimate across a segment's end
-/// @param waiters callbacks that wait for a force
-/// @param forces how many forces there were
-/// @param forceNanos how long they took together
-/// @param lastForceNanos how long the last one took
+/// @param totalBytes size of all segment files, including the spare
+/// @param segments number of segment files
+/// @param unforcedBytes appended but not yet durable; an estimate if they span segments
+/// @param waiters callbacks that are waiting for an fsync
+/// @param forces number of fsyncs
+/// @param forceNanos total duration of the fsyncs
+/// @param lastForceNanos duration of the last fsync
 public record CommitLogStats(
         long totalBytes,
         int segments,

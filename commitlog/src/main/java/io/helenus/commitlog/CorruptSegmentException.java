@@ -2,7 +2,7 @@ package io.helenus.commitlog;
 
 import java.nio.file.Path;
 
-/// Bytes of a segment that had been forced contradict themselves.
+/// A segment is corrupt in a region that had been fsynced.
 public final class CorruptSegmentException extends CommitLogException {
     private final transient Path file;
     private final long offset;

@@ -1,7 +1,7 @@
 package io.helenus.commitlog;
 
-/// Told when a position is on disk. Runs on the sync agent's thread, in order of position; must be
-/// short, and re-posts to its own loop whatever else there is to do.
+/// Called when a log position has become durable. Runs on the sync agent's thread, in position order. It must be short,
+/// and post any further work to its own event loop.
 public interface DurabilityCallback {
     void onDurable(long position);
 

@@ -10,7 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/// A mapping by `java.lang.foreign`. A use after [#close] is an exception, not a crash.
+/// Segment memory mapped with `java.lang.foreign`. Use after [#close] throws an exception instead of crashing.
 final class ForeignMemory extends SegmentMemory {
     private static final VarHandle INT = ValueLayout.JAVA_INT.varHandle();
 

@@ -1,7 +1,7 @@
 package io.helenus.commitlog;
 
-/// A part of the log that works when it is called. Threads are assigned outside: [LogAgentRunner] in
-/// production, the test itself in tests.
+/// A background job of the commit log that does a unit of work on each call. The caller supplies the thread:
+/// [LogAgentRunner] in production, or the test itself.
 public interface LogAgent {
     /// Nothing to do until woken.
     long UNTIL_WOKEN = Long.MAX_VALUE;

@@ -4,7 +4,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
-/// Runs one agent on one thread until closed. Owned by whoever started it.
+/// Runs one agent on one thread until closed. The caller that starts it must close it.
 public final class LogAgentRunner implements AutoCloseable {
     private final LogAgent agent;
     private final LongSupplier nanoClock;

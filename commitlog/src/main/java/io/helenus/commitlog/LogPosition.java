@@ -1,6 +1,6 @@
 package io.helenus.commitlog;
 
-/// A place in the log as one `long`: segment id in the upper half, offset in the lower, so that
+/// A log position encoded as one `long`: the segment id in the upper half and the offset in the lower, so that
 /// positions compare in log order. Positions are never negative.
 public final class LogPosition {
     /// Before everything.

@@ -15,15 +15,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps room ready ahead of the appends and puts away full segments. [#doWork] belongs to the prepare
-/// agent's thread; opening comes before it and closing takes the same monitor. The other methods are
-/// for any thread and never block.
+/// Preallocates segment space ahead of the appends, and retires full segments. [#doWork] runs on the prepare agent's
+/// thread; opening precedes it, and closing takes the same monitor. The other methods are thread-safe and never block.
 ///
-/// A new segment starts with its header and a little room, is forced and renamed into place, and then
-/// filled with zeros further as its tail moves: nothing is written that a small log never needs, the
-/// first segment is there in milliseconds, and a full disk is met here, in a `write` that fails, and not
-/// by an append. The spare is made when the active segment is half full. A recycled segment has its
-/// blocks already and gets a new header only.
+/// A new segment starts with its header and a little space. It is fsynced, renamed into place, and then zero-filled
+/// further as its tail advances. A small log thus writes no space that it never uses, the first segment is ready in
+/// milliseconds, and a full disk causes a failed `write` here instead of a failure in an append. The spare segment is
+/// created when the active one is half full. A recycled segment is already allocated and only gets a new header.
 final class Preparer implements LogAgent {
     private static final int FIRST_FILL_BYTES = 256 << 10;
     private static final int FILL_STEP_BYTES = 1 << 20;

@@ -2,7 +2,7 @@ package io.helenus.commitlog;
 
 import java.util.Objects;
 
-/// How to replay.
+/// The options of a commit log replay.
 public record ReplayOptions(OnDamage onDamage, ReplayProgress progress) {
     /// What to do with a segment whose forced bytes are damaged.
     public enum OnDamage {

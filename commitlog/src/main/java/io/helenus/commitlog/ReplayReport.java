@@ -2,10 +2,10 @@ package io.helenus.commitlog;
 
 import java.util.List;
 
-/// What a replay found.
+/// The result of a replay.
 ///
-/// @param bytes of all records
-/// @param damages what was ignored, at most one per segment
+/// @param bytes total size of the records
+/// @param damages the corruption that was ignored, at most one entry per segment
 public record ReplayReport(
         int segments, long records, long bytes, List<CorruptSegmentException> damages) {
     public ReplayReport {

@@ -1,6 +1,6 @@
 package io.helenus.commitlog;
 
-/// Sees the records of a replay.
+/// Receives the records of a replay.
 @FunctionalInterface
 public interface ReplayVisitor {
     /// Decides by table and position what of this record is still needed, applies it, and retains it

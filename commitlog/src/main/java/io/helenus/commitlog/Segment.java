@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// One segment of the log: the active one, the spare that follows it, one that is full, or one that
-/// was there before this start (which has neither memory nor an open file here).
+/// One segment of the log: the active one, the spare that follows it, a full one, or one from before this start, which
+/// has neither a mapping nor an open file.
 final class Segment {
     /// What the archiver has done with a full segment.
     enum Archive {

@@ -3,7 +3,7 @@ package io.helenus.commitlog;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Copies full segments away.
+/// Copies full segments to an archive.
 @FunctionalInterface
 public interface SegmentArchiver {
     /// Keeps nothing.

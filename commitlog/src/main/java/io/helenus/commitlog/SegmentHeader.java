@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// The header of a segment, to and from bytes.
+/// The header of a segment, and its encoding.
 record SegmentHeader(long segmentId, int segmentBytes, long createdAtMicros) {
     static final int BYTES = SegmentFormat.HEADER_CRC_AT + Integer.BYTES;
     private static final int ENVELOPE_END = SegmentFormat.ENVELOPE_AT + SegmentKeys.ENVELOPE_BYTES;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// "Durable to here", to and from bytes.
+/// A sync mark, which records the offset up to which a segment is durable, and its encoding.
 record SegmentMark(long sequence, int durableTo, boolean sealed) {
     /// Where this mark goes: odd and even sequence numbers have a slot each.
     int at() {

@@ -15,7 +15,7 @@ import java.util.zip.CRC32C;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/// Reads one segment after the other through a buffer of its own. Belongs to one thread.
+/// Reads segments sequentially through its own buffer. Not thread-safe.
 final class SegmentReader {
     static final int UNKNOWN_END = -1;
 
@@ -175,7 +175,7 @@ final class SegmentReader {
         private @Nullable String wrap(long position, byte[] parts, int from, int length) {
             return view.wrap(position, parts, from, from + length)
                     ? null
-                    : "parts do not fill their record";
+                    : "the part lengths do not match the record length";
         }
 
         private int lengthAt(int at) {

@@ -8,9 +8,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Makes appended bytes durable, in log order, and tells those who wait. [#doWork] belongs to the sync
-/// agent's thread; closing takes the same monitor, so it waits for a running force. The other methods
-/// are for any thread and never block.
+/// Fsyncs appended bytes in log order and notifies the waiters. [#doWork] runs on the sync agent's thread; closing
+/// takes the same monitor, so it waits for an fsync in progress. The other methods are thread-safe and never block.
 final class Syncer implements LogAgent {
     /// One callback that waits, a link of the stack through which it comes in.
     private static final class Waiter {

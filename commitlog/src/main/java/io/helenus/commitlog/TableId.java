@@ -2,7 +2,7 @@ package io.helenus.commitlog;
 
 import java.util.Comparator;
 
-/// The 16 bytes that name a table, where a pair of `long` will not do.
+/// A table's 16-byte id as an object, for use where a pair of `long`s is impractical.
 public record TableId(long high, long low) {
     static final Comparator<TableId> ORDER =
             Comparator.comparingLong(TableId::high).thenComparingLong(TableId::low);

@@ -15,7 +15,7 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
-/// Contexts → statements about roles and permissions.
+/// Builds the syntax trees of role and permission statements from their parse contexts.
 final class AuthBuilder {
     private final TermBuilder terms;
     private final SchemaBuilder schema;

@@ -7,14 +7,14 @@ import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.WritableToken;
 
-/// The lexer as the parser uses it. It adds two things.
+/// The lexer that the parser reads from. It adds two features.
 ///
-/// **Limits**: refuses a text with too many tokens, or with brackets nested too deeply, before the
-/// parser comes to them. The parser recurses into brackets only, so this count bounds its stack.
+/// **Limits**: rejects a text with too many tokens, or with brackets nested too deeply, before the parser reaches them.
+/// The parser recurses only into brackets, so the nesting limit bounds its stack.
 ///
-/// **Context**: gives a word a type of its own where the grammar alone would have to look
-/// arbitrarily far ahead to know what the word is: `SELECT JSON - (…` could go on as a column
-/// called json, less something. A few words of lookahead decide, as Cassandra would.
+/// **Context**: gives a word a distinct token type where the grammar alone would need unbounded lookahead to classify
+/// it: `SELECT JSON - (…` could be a subtraction from a column named json. A few words of lookahead decide, with the
+/// same result as in Cassandra.
 final class ContextTokens extends QuickTokens {
     private final int tokensMax;
     private final int nestingMax;

@@ -23,8 +23,8 @@ import io.helenus.cql.ast.Using;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Tree → text, on one line, without a semicolon. Parsing the text gives an equal tree, for every
-/// tree that the parser made. The text holds passwords if the statement does.
+/// Formats a syntax tree as one line of CQL, without a semicolon. For every tree that the parser produced, parsing the
+/// text gives an equal tree. Passwords in the statement are not redacted.
 public final class CqlFormatter {
     private final TermFormatter out = new TermFormatter();
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
 
-/// Says of each word of a text what it is, for colours. The text may be wrong or unfinished.
+/// Classifies the words of a text for syntax highlighting. The text may be invalid or incomplete.
 public final class CqlHighlighter {
     private CqlHighlighter() {}
 

@@ -10,7 +10,7 @@ import org.antlr.v4.runtime.CommonTokenStream;
 import org.antlr.v4.runtime.atn.PredictionMode;
 import org.antlr.v4.runtime.misc.ParseCancellationException;
 
-/// Text → tree. Without state: any thread may call it.
+/// Parses CQL text into a syntax tree. Stateless and thread-safe.
 public final class CqlParser {
     /// The longest text that is looked at, in UTF-16 code units.
     public static final int LENGTH_MAX = 16 << 20;

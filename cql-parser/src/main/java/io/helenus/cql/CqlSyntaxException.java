@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A text is not CQL. The message begins with `line L:C`, as clients of Cassandra know it, and says
-/// what was found and what would have been right.
+/// A CQL syntax error. The message begins with `line L:C`, as in Cassandra, and states what was found and what was
+/// expected.
 public final class CqlSyntaxException extends RuntimeException {
     /// The native protocol's code for it.
     public static final int ERROR_CODE = 0x2000;

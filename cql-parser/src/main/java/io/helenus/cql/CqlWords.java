@@ -11,7 +11,7 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.atn.ATN;
 import org.antlr.v4.runtime.misc.IntervalSet;
 
-/// The words of the language, and how names and strings are written between them.
+/// The keywords of CQL, and the quoting of identifiers and strings.
 public final class CqlWords {
     /// Types of tokens that may be a name.
     static final IntervalSet NAME_TYPES = firstTokens(CqlGrammar.RULE_identifier);

@@ -25,7 +25,7 @@ import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
-/// Contexts → statements that read and write rows, and DESCRIBE.
+/// Builds the syntax trees of DML statements and DESCRIBE from their parse contexts.
 final class DataBuilder {
     private final TermBuilder terms;
 
@@ -256,7 +256,7 @@ final class DataBuilder {
     }
 
     static CqlSyntaxException repeatedInUsing(ParserRuleContext item) {
-        return Syntax.error(item.getStart(), "USING names one thing twice");
+        return Syntax.error(item.getStart(), "USING specifies the same option twice");
     }
 
     private Modification.Update update(CqlGrammar.UpdateContext context) {
@@ -402,7 +402,8 @@ final class DataBuilder {
         }
         if (!(target instanceof Condition.Column)) {
             throw Syntax.error(
-                    context.CONTAINS().getSymbol(), "CONTAINS asks a whole column, not a part");
+                    context.CONTAINS().getSymbol(),
+                    "CONTAINS applies to a whole column, not to an element or field");
         }
         return new Condition.Compare(
                 target, contains(context.CONTAINS_KEY()), terms.value(context.value));

@@ -25,13 +25,13 @@ import org.antlr.v4.runtime.atn.Transition;
 import org.antlr.v4.runtime.misc.IntervalSet;
 import org.jspecify.annotations.Nullable;
 
-/// The parser of the second pass: ends at the first error with a [CqlSyntaxException] that says
-/// what could have stood there.
+/// The parser of the second pass. It stops at the first error with a [CqlSyntaxException] that lists the expected
+/// tokens.
 ///
-/// ANTLR itself knows that only roughly: by the time it stumbles it has often left a loop, and so
-/// forgotten that the loop could have gone on. So this class remembers where the parser stood when
-/// it took its last token, and from there walks the grammar's network over the tokens up to the
-/// wrong one. The walk is exact and short, since the parser never looks far ahead.
+/// ANTLR's own set of expected tokens is incomplete: when it detects the error it has often left a loop already, and no
+/// longer knows that the loop could have continued. This class therefore records the parser's state at the last
+/// consumed token, and from there walks the grammar's transition network over the tokens up to the offending one. The
+/// walk is exact, and short because the parser's lookahead is small.
 final class Diagnosis extends CqlGrammar {
     private static final int STEPS_MAX = 100_000;
 

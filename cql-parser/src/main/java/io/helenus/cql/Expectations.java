@@ -8,7 +8,7 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.IntervalSet;
 import org.jspecify.annotations.Nullable;
 
-/// Sets of token types in the reader's words.
+/// Describes sets of expected token types in plain words, for syntax error messages.
 final class Expectations {
     private static final int SHOWN_MAX = 10;
     private static final int WORDS_SHOWN_MAX = 30; // native types are fewer, all words more

@@ -11,9 +11,9 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
-/// One operand: signs, type hints, what they apply to, and accesses to its parts. The grammar takes
-/// any run of parentheses; which of them are hints is decided here, as Cassandra does: all that
-/// stand before something else they could apply to.
+/// Builds one operand: its signs, its type hints, the term that they apply to, and its field and element accesses. The
+/// grammar accepts any sequence of parentheses, and this class decides which of them are type hints. As in Cassandra,
+/// parentheses are a hint if they are followed by something that a hint can apply to.
 ///
 /// | text          | is                                             |
 /// |---------------|------------------------------------------------|
@@ -158,7 +158,7 @@ final class OperandBuilder {
             throw Syntax.error(
                     access,
                     Syntax.notViable(access)
-                            + ": a part of a value can be taken in a SELECT list only");
+                            + ": elements and fields can be selected only in a SELECT list");
         }
         return accessed(terms, term, accesses);
     }

@@ -3,8 +3,9 @@ package io.helenus.cql;
 import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.misc.Interval;
 
-/// Another stream as ANTLR's automaton is to see it. That remembers what to do at a character only if this is an ASCII
-/// one, and otherwise takes microseconds for each; so those that the grammar tells from no others look all the same.
+/// Wraps a character stream and maps the non-ASCII characters that the grammar does not distinguish to one ASCII
+/// character. ANTLR's lexer automaton caches transitions only for ASCII, and takes microseconds for each other
+/// character.
 final class PlainCharStream implements CharStream {
     private static final int ASCII_END = 0x80;
     private static final int ANY_OTHER =

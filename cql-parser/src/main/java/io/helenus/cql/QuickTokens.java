@@ -10,9 +10,9 @@ import org.antlr.v4.runtime.atn.LexerATNSimulator;
 import org.antlr.v4.runtime.atn.PredictionContextCache;
 import org.antlr.v4.runtime.dfa.DFA;
 
-/// The same tokens as [CqlTokens] finds; what is plain is found without ANTLR's automaton: words,
-/// texts, spaces and most symbols. That automaton grows while a process meets its first words, which made
-/// the first statement of each process cost a tenth of a second or more.
+/// A lexer that produces the same tokens as [CqlTokens], but recognizes the common ones without ANTLR's automaton:
+/// words, strings, whitespace and most symbols. The automaton is built lazily, which would add a tenth of a second or
+/// more to the first statement of each process.
 class QuickTokens extends CqlTokens {
     QuickTokens(CharStream text) {
         super(text);

@@ -24,7 +24,7 @@ import java.util.Set;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
-/// Contexts → statements that change the schema.
+/// Builds the syntax trees of DDL statements from their parse contexts.
 final class SchemaBuilder {
     private final TermBuilder terms;
     private final DataBuilder data;

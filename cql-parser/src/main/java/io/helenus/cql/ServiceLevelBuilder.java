@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Contexts → statements about service levels.
+/// Builds the syntax trees of service level statements from their parse contexts.
 final class ServiceLevelBuilder {
     private final TermBuilder terms;
 

@@ -8,7 +8,7 @@ import io.helenus.cql.ast.Use;
 import io.helenus.cql.grammar.CqlGrammar;
 import org.antlr.v4.runtime.tree.ParseTree;
 
-/// Context of a statement → its tree, by the builder that knows it.
+/// Builds the syntax tree of a statement by dispatching its parse context to the matching builder.
 final class StatementBuilder {
     private final TermBuilder terms;
     private final DataBuilder data;

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
 
-/// Cuts a script, or what was typed so far, into statements at their semicolons. Semicolons in
-/// strings, quoted names, comments and `$$` texts do not count, nor do those inside a batch or transaction.
-/// Whether a statement is right is not asked: a wrong one ends at its semicolon, too.
+/// Splits a script or partial input into statements at their semicolons. Semicolons in strings, quoted names, comments,
+/// `$$` strings, batches and transactions are ignored. Statements are not validated: an invalid one also ends at its
+/// semicolon.
 public final class StatementSplitter {
     private StatementSplitter() {}
 

@@ -7,7 +7,7 @@ import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.misc.Interval;
 
-/// What the builders share: positions, the text behind a token's quotes, errors.
+/// Helpers shared by the tree builders: positions, unquoting of tokens, and errors.
 final class Syntax {
     private static final int SHOWN_MAX = 40;
 

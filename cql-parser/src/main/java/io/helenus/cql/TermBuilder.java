@@ -19,11 +19,11 @@ import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 
-/// Contexts → names, types and terms. One per text; counts its bind markers, so terms must be built
-/// in the order in which they stand in the text.
+/// Builds names, types and terms from their parse contexts. There is one instance per text. It numbers the bind
+/// markers, so terms must be built in source order.
 ///
-/// The grammar lets a column stand in any term. Where only values make sense, `ofRow` is false and
-/// a column is refused with a better message than a grammar could give.
+/// The grammar allows a column in any term. Where only values are valid, `ofRow` is false and a column is rejected with
+/// a better message than the grammar could give.
 final class TermBuilder {
     private static final Set<String> RESERVED_TYPE_NAMES =
             Set.of("byte", "complex", "enum", "date", "interval", "macaddr", "bitstring");
@@ -401,7 +401,7 @@ final class TermBuilder {
         if (!ofRow) {
             throw Syntax.error(
                     context.getStart(),
-                    what + " can stand in a SELECT list only, expected a value");
+                    what + " is allowed only in a SELECT list, expected a value");
         }
     }
 

@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Names, types and terms → text, into one growing buffer.
+/// Formats names, types and terms into one growing buffer.
 ///
-/// Parentheses that a tree needs but does not hold, because no parser made it, are added.
+/// Adds the parentheses that a tree needs but lacks because it was not produced by the parser.
 final class TermFormatter {
     /// Words that are not reserved, but cannot name a function without quotes.
     private static final Set<String> NO_FUNCTIONS =

@@ -4,8 +4,8 @@ import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.IntStream;
 import org.antlr.v4.runtime.misc.Interval;
 
-/// A string as ANTLR reads it, in UTF-16 code units: unlike ANTLR's own streams it copies nothing,
-/// and its offsets are those of the string. Surrogates occur only where any character may.
+/// An ANTLR character stream over a string, in UTF-16 code units. Unlike ANTLR's own streams it copies nothing, and its
+/// offsets are those of the string. Surrogates occur only where the grammar allows any character.
 final class TextCharStream implements CharStream {
     private final String text;
     private int index;

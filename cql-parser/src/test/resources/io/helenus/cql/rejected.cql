@@ -42,8 +42,8 @@ SELECT * FROM t WHERE m['x'] CONTAINS 1 ## line 1:29 no viable alternative at in
 SELECT * FROM t WHERE f(a) = 1 ## line 1:23 no viable alternative at input '(', expected a comparison, CONTAINS, IN, IS, LIKE or '['
 SELECT * FROM t WHERE a + 1 = 2 ## line 1:24 no viable alternative at input '+', expected a comparison, CONTAINS, IN, IS, LIKE or '['
 SELECT * FROM t WHERE expr('x', 1) ## line 1:27 no viable alternative at input ''x'', expected a name
-SELECT * FROM t WHERE a = count(*) ## line 1:26 COUNT(*) can stand in a SELECT list only, expected a value
-SELECT * FROM t WHERE a = ttl(b) ## line 1:26 ttl(…) can stand in a SELECT list only, expected a value
+SELECT * FROM t WHERE a = count(*) ## line 1:26 COUNT(*) is allowed only in a SELECT list, expected a value
+SELECT * FROM t WHERE a = ttl(b) ## line 1:26 ttl(…) is allowed only in a SELECT list, expected a value
 SELECT * FROM t WHERE a = f(b) ## line 1:28 no viable alternative at input 'b', expected a value (a string needs single quotes)
 SELECT * FROM t WHERE a = [b] ## line 1:27 no viable alternative at input 'b', expected a value (a string needs single quotes)
 SELECT * FROM t WHERE a = {x: 1, 'y': 2} ## line 1:33 no viable alternative at input ''y'', expected the name of a field
@@ -52,8 +52,8 @@ SELECT * FROM t WHERE a = {1: 2, 3} ## line 1:34 no viable alternative at input 
 SELECT * FROM t WHERE a = {1, 2: 3} ## line 1:31 mismatched input ':', expected '}', ',' or an operator
 SELECT * FROM t WHERE a = [1 ## line 1:28 mismatched input '<EOF>', expected ']', ',' or an operator
 SELECT * FROM t WHERE a = [1) ## line 1:28 mismatched input ')', expected ']', ',' or an operator
-SELECT * FROM t WHERE a = ?.x ## line 1:27 no viable alternative at input '.': a part of a value can be taken in a SELECT list only
-SELECT * FROM t WHERE a = 'x'['y'] ## line 1:29 no viable alternative at input '[': a part of a value can be taken in a SELECT list only
+SELECT * FROM t WHERE a = ?.x ## line 1:27 no viable alternative at input '.': elements and fields can be selected only in a SELECT list
+SELECT * FROM t WHERE a = 'x'['y'] ## line 1:29 no viable alternative at input '[': elements and fields can be selected only in a SELECT list
 SELECT * FROM t LIMIT ## line 1:21 no viable alternative at input '<EOF>', expected ':', '?', '-' or an integer
 SELECT * FROM t LIMIT 'x' ## line 1:22 no viable alternative at input ''x'', expected ':', '?', '-' or an integer
 SELECT * FROM t LIMIT 1.5 ## line 1:22 no viable alternative at input '1.5', expected ':', '?', '-' or an integer
@@ -107,7 +107,7 @@ INSERT INTO t (a) VALUES (b) ## line 1:26 no viable alternative at input 'b', ex
 INSERT INTO t (a) VALUES (1) IF EXISTS ## line 1:32 mismatched input 'EXISTS', expected NOT
 INSERT INTO t (a) VALUES (1) USING TTL ## line 1:38 no viable alternative at input '<EOF>', expected ':', '?', '-' or an integer
 INSERT INTO t (a) VALUES (1) USING TTL 'x' ## line 1:39 no viable alternative at input ''x'', expected ':', '?', '-' or an integer
-INSERT INTO t (a) VALUES (1) USING TIMEOUT 5s AND TIMEOUT 1s ## line 1:50 USING names one thing twice
+INSERT INTO t (a) VALUES (1) USING TIMEOUT 5s AND TIMEOUT 1s ## line 1:50 USING specifies the same option twice
 INSERT INTO t (a) VALUES (1) USING TTL 1 IF NOT EXISTS ## line 1:41 mismatched input 'IF', expected end of text, AND or ';'
 INSERT INTO t (a) VALUES (1), (2) ## line 1:28 mismatched input ',', expected end of text, IF, USING or ';'
 INSERT INTO t (a.b) VALUES (1) ## line 1:16 mismatched input '.', expected ')' or ','
@@ -134,7 +134,7 @@ UPDATE t SET a = 1 WHERE k = 1 IF NOT EXISTS ## line 1:34 no viable alternative 
 UPDATE t SET a = 1 WHERE k = 1 IF ## line 1:33 no viable alternative at input '<EOF>', expected a name
 UPDATE t SET a = 1 WHERE k = 1 IF a ## line 1:35 no viable alternative at input '<EOF>', expected a comparison, CONTAINS, IN, '[' or '.'
 UPDATE t SET a = 1 WHERE k = 1 IF a = 1 OR b = 2 ## line 1:40 no viable alternative at input 'OR', expected end of text, AND, ';' or an operator
-UPDATE t SET a = 1 WHERE k = 1 IF l[0] CONTAINS 1 ## line 1:39 CONTAINS asks a whole column, not a part
+UPDATE t SET a = 1 WHERE k = 1 IF l[0] CONTAINS 1 ## line 1:39 CONTAINS applies to a whole column, not to an element or field
 UPDATE t SET a = 1 WHERE k = 1 IF a LIKE 'x' ## line 1:36 no viable alternative at input 'LIKE', expected a comparison, CONTAINS, IN, '[' or '.'
 UPDATE t SET a = 1 WHERE k = 1 IF a NOT IN (1) ## line 1:36 no viable alternative at input 'NOT', expected a comparison, CONTAINS, IN, '[' or '.'
 UPDATE t SET a = 1 WHERE k = 1 USING TTL 5 ## line 1:31 no viable alternative at input 'USING', expected end of text, AND, IF, ';' or an operator
@@ -142,7 +142,7 @@ UPDATE t WHERE k = 1 ## line 1:9 mismatched input 'WHERE', expected SET, USING o
 DELETE FROM t ## line 1:13 mismatched input '<EOF>', expected USING, WHERE or '.'
 DELETE * FROM t WHERE k = 1 ## line 1:7 no viable alternative at input '*', expected a name or FROM
 DELETE FROM t USING TTL 5 WHERE k = 1 ## line 1:14 a DELETE takes no TTL
-DELETE FROM t USING TIMESTAMP 5 AND TIMESTAMP 6 WHERE k = 1 ## line 1:36 USING names one thing twice
+DELETE FROM t USING TIMESTAMP 5 AND TIMESTAMP 6 WHERE k = 1 ## line 1:36 USING specifies the same option twice
 DELETE f(a) FROM t WHERE k = 1 ## line 1:8 no viable alternative at input '(', expected FROM, '[', ',' or '.'
 DELETE a[] FROM t WHERE k = 1 ## line 1:9 no viable alternative at input ']', expected a name or a value
 DELETE t WHERE k = 1 ## line 1:9 no viable alternative at input 'WHERE', expected FROM, '[', ',' or '.'
@@ -156,7 +156,7 @@ BEGIN BATCH BEGIN BATCH APPLY BATCH APPLY BATCH ## line 1:12 mismatched input 'B
 APPLY BATCH ## line 1:0 no viable alternative at input 'APPLY', expected ADD, ALTER, ATTACH, BEGIN, CREATE, DELETE, DESC, DESCRIBE, DETACH or others
 BEGIN TRANSACTION COMMIT ## line 1:24 mismatched input '<EOF>', expected TRANSACTION
 BEGIN TRANSACTION SELECT *; COMMIT TRANSACTION ## line 1:18 a SELECT with *, JSON or DISTINCT needs a FROM clause
-BEGIN TRANSACTION USING REQUEST TOKEN 'a' AND REQUEST TOKEN 'b' COMMIT TRANSACTION ## line 1:46 USING names one thing twice
+BEGIN TRANSACTION USING REQUEST TOKEN 'a' AND REQUEST TOKEN 'b' COMMIT TRANSACTION ## line 1:46 USING specifies the same option twice
 BEGIN TRANSACTION IF a IS NULL THEN COMMIT TRANSACTION ## line 1:36 no viable alternative at input 'COMMIT', expected DELETE, END, INSERT or UPDATE
 SELECT * FROM t SINCE 1 ## line 1:16 no viable alternative at input 'SINCE', expected end of text, ALLOW, GROUP, LIMIT, ORDER, PER, USING, WHERE, ';' or '.'
 USE ## line 1:3 no viable alternative at input '<EOF>', expected a name
@@ -327,7 +327,7 @@ SELECT 1.. FROM t ## line 1:8 no viable alternative at input '..', expected AS, 
 SELECT .5 FROM t ## line 1:7 no viable alternative at input '.', expected a name, JSON, DISTINCT, '*' or a value
 SELECT 1_000 FROM t ## line 1:8 no viable alternative at input '_', expected AS, FROM, ',' or an operator
 SELECT 1d2 FROM t ## line 1:9 no viable alternative at input '2', expected AS, FROM, ',' or an operator
-SELECT * FROM t WHERE c = {1: 2}['x'] ## line 1:32 no viable alternative at input '[': a part of a value can be taken in a SELECT list only
+SELECT * FROM t WHERE c = {1: 2}['x'] ## line 1:32 no viable alternative at input '[': elements and fields can be selected only in a SELECT list
 SELECT * FROM t WHERE c CONTAINS KEY ## line 1:36 no viable alternative at input '<EOF>', expected a name or a value
 SELECT * FROM t WHERE c CONTAINS KEY KEY ## line 1:37 no viable alternative at input 'KEY', expected a value (a string needs single quotes)
 UPDATE t SET c = c + c WHERE k = 1 ## line 1:21 no viable alternative at input 'c', expected a value (a string needs single quotes)
@@ -348,7 +348,7 @@ INSERT INTO t (a) VALUES (:select) ## line 1:27 no viable alternative at input '
 INSERT INTO t (a) VALUES (:1) ## line 1:27 no viable alternative at input '1', expected a name
 
 # Cassandra 5.0.6 takes these; see package-info
-INSERT INTO t (a) VALUES (1) USING TTL 1 AND TTL 2 ## line 1:45 USING names one thing twice
+INSERT INTO t (a) VALUES (1) USING TTL 1 AND TTL 2 ## line 1:45 USING specifies the same option twice
 CREATE TABLE t (k Byte PRIMARY KEY) ## line 1:18 Invalid (reserved) user type name byte: it needs double quotes
 SELECT * FROM t WHERE c = (ks.u) -5 ## line 1:27 no viable alternative at input 'ks', expected a value (a string needs single quotes)
 SELECT * FROM t WHERE "" = 1 ## line 1:22 found an empty name, expected a name, TOKEN or '('

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-/// Reads what anybody may have sent. Each length is checked against its limit and against what is
-/// there before anything is allocated for it. Integers are big-endian.
+/// Reads untrusted bytes. Each length is checked against its limit and against the remaining input before memory is
+/// allocated for it. Integers are big-endian.
 ///
-/// Every method is told what it reads, with its article, so that an error names it.
+/// Every method takes the name of the field that it reads, including its article, for error messages.
 public abstract class CheckedInput {
     private final ByteBuffer buffer;
 

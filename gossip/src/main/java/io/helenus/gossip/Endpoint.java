@@ -5,8 +5,8 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 
-/// Where a node listens for other nodes: an IP address and a port. Ordered by the bytes of the
-/// address, IPv4 before IPv6, then by port; never looks up a name.
+/// A node's internode address: an IP address and a port. Ordered by the bytes of the address, IPv4 before IPv6, then by
+/// port. Never resolves a host name.
 public final class Endpoint implements Comparable<Endpoint> {
     public static final int IPV4_BYTES = 4;
     public static final int IPV6_BYTES = 16;

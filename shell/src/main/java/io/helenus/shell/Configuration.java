@@ -14,8 +14,8 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What the files of `cqlsh` say for a command line that does not: the configuration, and the credentials
-/// beside it. `~/.helenus/cqlshrc` goes before `~/.cassandra/cqlshrc`.
+/// The settings from the configuration file of `cqlsh` and the credentials file next to it. They apply where the
+/// command line gives no value. `~/.helenus/cqlshrc` takes precedence over `~/.cassandra/cqlshrc`.
 final class Configuration {
     private static final String AUTHENTICATION = "authentication";
     private static final String AUTH_PROVIDER = "auth_provider";
@@ -104,8 +104,8 @@ final class Configuration {
                     Files.getPosixFilePermissions(file).stream().noneMatch(OF_OTHERS::contains);
             if (!isPrivate) {
                 warnings.add(
-                        ("Warning: Credentials file '%s' exists but is not used, because others may"
-                                        + " read it; `chmod 600` helps.")
+                        ("Warning: Credentials file '%s' exists but is not used, because other"
+                                        + " users can access it; run `chmod 600` on it.")
                                 .formatted(file));
             }
             return isPrivate;
@@ -118,7 +118,7 @@ final class Configuration {
         String provider = cqlshrc.get(AUTH_PROVIDER, "classname");
         if (provider != null && !provider.equals(PLAIN_TEXT)) {
             throw new InvalidOptionException(
-                    "the cqlshrc has the auth_provider %s, a class of Python; here there is %s"
+                    "auth_provider %s in the cqlshrc is a Python class; only %s is supported"
                             .formatted(provider, PLAIN_TEXT));
         }
     }

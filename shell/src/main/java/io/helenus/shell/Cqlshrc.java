@@ -8,9 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A configuration file of `cqlsh`: sections in brackets, in them `name = value` or `name: value`. A line
-/// that begins with `#` or `;` is a comment, one that is indented goes on with the value before. Names are
-/// in lower case. Immutable.
+/// A configuration file of `cqlsh`: sections in brackets, which contain `name = value` or `name: value`. A line that
+/// begins with `#` or `;` is a comment, and an indented line continues the previous value. Names are lower case.
+/// Immutable.
 public final class Cqlshrc {
     public static final Cqlshrc EMPTY = new Cqlshrc(Map.of());
 

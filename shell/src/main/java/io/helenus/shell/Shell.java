@@ -33,7 +33,7 @@ import java.util.function.Consumer;
 import org.jline.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
-/// The front door for programs.
+/// The entry point for programs that run the shell.
 ///
 /// ```
 /// int exitCode = Shell.run(ShellOptions.of("127.0.0.1", 9042), ShellEnvironment.ofProcess());

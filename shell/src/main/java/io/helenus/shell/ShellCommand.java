@@ -262,8 +262,7 @@ public final class ShellCommand implements Callable<Integer> {
             throw new InvalidOptionException("--color and --no-color exclude each other");
         }
         if (coverage) {
-            throw new InvalidOptionException(
-                    "--coverage is an option of cqlsh that this shell does not have");
+            throw new InvalidOptionException("the cqlsh option --coverage is not supported");
         }
         String server =
                 first(

@@ -17,10 +17,10 @@ import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
-/// The world outside: streams, environment variables, folders, terminal and clock.
+/// The shell's injected dependencies: streams, environment variables, directories, terminal and clock.
 ///
-/// @param inputIsTerminal whether somebody types the input: then there are prompts
-/// @param outputIsTerminal whether somebody looks at the output: then there are colours
+/// @param inputIsTerminal whether input is interactive, which enables prompts
+/// @param outputIsTerminal whether output goes to a terminal, which enables colours
 /// @param terminals opens the terminal, called at most once and only for an interactive session
 public record ShellEnvironment(
         InputStream in,

@@ -11,21 +11,21 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 
-/// What a shell shall do, checked. Start from [#of] and change what differs.
+/// The validated options of a shell. Start from [#of] and change what differs.
 ///
-/// @param keyspace used from the start, its exact name
-/// @param password null asks for it when there is a user name
+/// @param keyspace the exact name of the initial keyspace
+/// @param password null to prompt for it when there is a user name
 /// @param tls null for a plain connection
 /// @param execute statements to run instead of reading any
 /// @param file statements to run instead of reading standard input
-/// @param color null decides by the terminal
-/// @param forceTerminal shows prompts although the input is no terminal
-/// @param encoding of what is printed, and of what is typed at a terminal
+/// @param color null to decide by the terminal
+/// @param forceTerminal shows prompts although the input is not a terminal
+/// @param encoding of the output, and of terminal input
 /// @param inputEncoding of files and of standard input without a byte order mark
-/// @param protocolVersion null negotiates
-/// @param debug prints where an error came from, too
-/// @param cqlVersion what the server must have, null for any
-/// @param configuration has what none of the others says: how values are shown, and the options of COPY
+/// @param protocolVersion null to negotiate
+/// @param debug also prints the origin of each error
+/// @param cqlVersion the version that the server must support, null for any
+/// @param configuration the remaining settings: how values are displayed, and the options of COPY
 public record ShellOptions(
         String host,
         int port,

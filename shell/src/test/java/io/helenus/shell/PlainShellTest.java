@@ -98,7 +98,8 @@ class PlainShellTest {
                     throw new InterruptedException();
                 });
         assertThat(shell.type("SELECT slow FROM t;\nSELECT id FROM t;\n")).isZero();
-        assertThat(shell.err).isEqualTo("Interrupted; the server may still be at it.\n");
+        assertThat(shell.err)
+                .isEqualTo("Interrupted; the server may still be executing the statement.\n");
         assertThat(shell.out).contains("(1 rows)");
     }
 

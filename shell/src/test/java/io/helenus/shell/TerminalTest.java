@@ -124,7 +124,7 @@ class TerminalTest {
         press("SELECT slow FROM t;", ENTER);
         asked.await();
         press(CONTROL_C);
-        awaitEnd("Interrupted; the server may still be at it.\ncqlsh>");
+        awaitEnd("Interrupted; the server may still be executing the statement.\ncqlsh>");
         press("SELECT id FROM t;", ENTER);
         awaitEnd("(1 rows)\ncqlsh>");
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 
-/// The little that the log needs of a file system, so that a test can lose whatever was not forced.
-/// Segments of the two mapped kinds are also mapped by their path, in the default file system.
+/// The file system operations that the log needs, as an interface so that tests can discard unsynced data. Segments of
+/// the two mapped kinds are also mapped by their path, in the default file system.
 public interface LogFiles {
     /// Opens for reading and writing, and makes the file if it is not there.
     LogFile openForWrite(Path path) throws IOException;

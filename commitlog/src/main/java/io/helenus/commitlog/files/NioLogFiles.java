@@ -10,7 +10,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// [LogFiles] over `java.nio.file`. Has no state; any thread.
+/// Implements [LogFiles] with `java.nio.file`. Stateless and thread-safe.
 public final class NioLogFiles implements LogFiles {
     @Override
     public LogFile openForWrite(Path path) throws IOException {

@@ -3,8 +3,7 @@ package io.helenus.cql.ast;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A statement about who may do what. Role names are [Identifier]s; one written as a string keeps
-/// its case.
+/// A statement about roles or permissions. Role names are [Identifier]s; a name written as a string keeps its case.
 public sealed interface AuthStatement extends CqlStatement
         permits AuthStatement.CreateRole,
                 AuthStatement.AlterRole,

@@ -1,6 +1,6 @@
 package io.helenus.cql.ast;
 
-/// The operators that stand between a column and one value.
+/// The operators that compare a column with a single value.
 public enum ComparisonOperator {
     EQ("="),
     LT("<"),

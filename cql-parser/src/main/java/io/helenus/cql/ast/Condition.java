@@ -1,6 +1,6 @@
 package io.helenus.cql.ast;
 
-/// One condition of an IF clause; all of a clause must hold.
+/// One condition of an IF clause. The conditions of a clause are combined with AND.
 public sealed interface Condition {
     /// What the condition looks at.
     Target target();

@@ -2,7 +2,7 @@ package io.helenus.cql.ast;
 
 import org.jspecify.annotations.Nullable;
 
-/// `DESCRIBE target [WITH INTERNALS]`, answered by the server.
+/// `DESCRIBE target [WITH INTERNALS]`, executed by the server.
 public record Describe(Target target, boolean internals) implements CqlStatement {
     /// What is described.
     public sealed interface Target {}

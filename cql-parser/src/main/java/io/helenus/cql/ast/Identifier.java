@@ -3,8 +3,8 @@ package io.helenus.cql.ast;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A name: of a column, table, keyspace, type, field, function, role… `text` is what it means:
-/// lower case if it was written without quotes, as written between double quotes.
+/// The name of a column, table, keyspace, type, field, function, role or similar. `text` is the normalized name: lower
+/// case if it was unquoted, and as written if it was in double quotes.
 public record Identifier(String text, Position position) {
     public Identifier {
         Objects.requireNonNull(text);

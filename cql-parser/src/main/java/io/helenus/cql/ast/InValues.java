@@ -2,7 +2,7 @@ package io.helenus.cql.ast;
 
 import java.util.List;
 
-/// What stands right of IN.
+/// The right-hand side of IN.
 public sealed interface InValues {
     /// `(a, b, …)`, possibly empty.
     record Values(List<Term> terms) implements InValues {

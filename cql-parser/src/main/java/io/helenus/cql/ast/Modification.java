@@ -3,7 +3,7 @@ package io.helenus.cql.ast;
 import java.util.List;
 import java.util.Objects;
 
-/// A statement that changes rows; what a batch may hold.
+/// A statement that changes rows, and may therefore be part of a batch.
 public sealed interface Modification extends CqlStatement {
     QualifiedName table();
 

@@ -2,7 +2,7 @@ package io.helenus.cql.ast;
 
 import java.util.Locale;
 
-/// The built-in scalar types by the words of the language. `VARCHAR` is `TEXT` by another name.
+/// The built-in scalar types, named by their CQL keywords. `VARCHAR` is an alias of `TEXT`.
 public enum NativeType {
     ASCII,
     BIGINT,

@@ -1,6 +1,6 @@
 package io.helenus.cql.ast;
 
-/// Where a word of the text begins.
+/// The position at which a token begins in the text.
 ///
 /// @param line counted from 1
 /// @param column UTF-16 code units from the line's start, counted from 0

@@ -2,8 +2,8 @@ package io.helenus.cql.ast;
 
 import java.util.List;
 
-/// One `name = value` of a WITH clause, values raw. A clause keeps its order and holds no name
-/// twice; whether a name is known is asked elsewhere.
+/// One `name = value` of a WITH clause, with its value uninterpreted. A clause keeps its order and has no duplicate
+/// names. The parser does not check whether a name is known.
 public record Property(Identifier name, Value value) {
     /// What stands right of the equals sign.
     public sealed interface Value {}

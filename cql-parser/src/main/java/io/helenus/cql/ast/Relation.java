@@ -2,7 +2,7 @@ package io.helenus.cql.ast;
 
 import java.util.List;
 
-/// One condition of a WHERE clause; all of a clause must hold.
+/// One relation of a WHERE clause. The relations of a clause are combined with AND.
 public sealed interface Relation {
     /// `column operator value`, with any operator.
     record Compare(Identifier column, ComparisonOperator operator, Term value)

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A value in the text. The last group, [OfRow], refers to a row and stands only in the select list
-/// and in GROUP BY, and as a reference in a [Transaction]; everywhere else the parser refuses it, so code
-/// that binds values may treat it as impossible.
+/// A value expression. The last group, [OfRow], refers to a row. It occurs only in the select list, in GROUP BY and as
+/// a reference in a [Transaction]. The parser rejects it everywhere else, so code that binds values may treat it as
+/// impossible.
 public sealed interface Term {
     /// `NULL`
     Null NULL = new Null();

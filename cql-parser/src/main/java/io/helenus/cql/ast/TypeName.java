@@ -2,7 +2,7 @@ package io.helenus.cql.ast;
 
 import java.util.List;
 
-/// A type as written. Whether it exists, and whether it may stand there, is not asked here.
+/// A type as written. The parser does not check that it exists or is allowed in its position.
 public sealed interface TypeName {
     /// `int`, `text`, …
     record Native(NativeType type) implements TypeName {}

@@ -17,8 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Adds rows to one writer from one thread. A row that is refused leaves nothing behind, and the
-/// appender goes on.
+/// Adds rows to one writer from one thread. A rejected row has no effect, and the appender remains usable.
 public final class BulkAppender {
     private final SSTableBulkWriter writer;
     private final List<BulkStatement> statements;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The directory that an output is written in until it is whole (see the package). One thread.
+/// The temporary directory in which an output is written until it is complete (see the package). Not thread-safe.
 final class BulkDirectory implements AutoCloseable {
     static final String INCOMPLETE_ENDING = ".incomplete";
 

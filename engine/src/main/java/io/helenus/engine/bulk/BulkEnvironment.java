@@ -5,12 +5,12 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// What a bulk writer takes from the machine that it runs on.
+/// The injected dependencies of a bulk writer.
 ///
 /// @param wallMicros microseconds since 1970
 /// @param random for time UUIDs; used by all threads
-/// @param executor runs what may be done beside the appenders' threads; `Runnable::run` to do all of it
-///     on these
+/// @param executor runs the work that can be done in the background; `Runnable::run` does all of it on the appenders'
+///     threads
 /// @param threads how many tasks the executor runs at a time
 public record BulkEnvironment(
         StorageFiles files,

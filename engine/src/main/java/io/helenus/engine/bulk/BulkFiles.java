@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// Makes the files of one output. Any thread.
+/// Creates the files of one output. Thread-safe.
 final class BulkFiles {
     private final StorageFiles files;
     private final BulkDirectory directory;

@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The SSTables of one range of tokens, one after another. One thread at a time.
+/// Writes the SSTables of one token range, in sequence. Used by one thread at a time.
 final class BulkOutput implements AutoCloseable {
     private final StorageFiles files;
     private final BulkDirectory directory;

@@ -28,7 +28,7 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The tables and types that bulk data are written for, by what CQL statements say. Immutable.
+/// The tables and types of a bulk load, as defined by CQL statements. Immutable.
 public final class BulkSchema {
     private final Schema schema;
 

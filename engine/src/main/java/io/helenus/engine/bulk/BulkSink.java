@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/// Takes full buffers and makes SSTables of them. Appenders call it on their threads.
+/// Turns full buffers into SSTables. Appenders call it on their own threads.
 abstract class BulkSink implements AutoCloseable {
     private final BulkTasks tasks;
     private final long bufferBytes;

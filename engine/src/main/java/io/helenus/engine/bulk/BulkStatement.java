@@ -17,11 +17,10 @@ import io.helenus.engine.schema.TypeNames;
 import io.helenus.engine.types.CqlType;
 import java.util.List;
 
-/// The INSERT or UPDATE by which rows are written. Immutable.
+/// The INSERT or UPDATE with which rows are written. Immutable.
 ///
-/// @param markers what each value stands for
-/// @param isOneEntry whether it writes a row in one piece: no static and no multi-cell column, and one
-///     row only
+/// @param markers the bind markers, one for each value
+/// @param isOneEntry whether it writes exactly one entry: a single row, without static or multi-cell columns
 record BulkStatement(
         TableSchema table, ModificationPlan plan, List<ColumnSpec> markers, boolean isOneEntry) {
     BulkStatement {
@@ -61,7 +60,7 @@ record BulkStatement(
         ModificationPlan plan = new ModificationAnalyzer(table, binder).analyze(modification);
         if (plan.readsFirst()) {
             throw CqlException.invalid(
-                    "Elements of lists by their index cannot be written without reading the list");
+                    "List elements cannot be set by index without reading the list");
         }
         if (plan.condition() != null) {
             throw CqlException.invalid(

@@ -3,12 +3,12 @@ package io.helenus.engine.bulk;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What a bulk writer has written.
+/// A summary of a bulk writer's output.
 ///
-/// @param rowsAdded rows that were given to it
-/// @param rowsStored rows that the files hold: those with the same key became one
-/// @param files in the order of their keys, none of which overlap
-/// @param spilledBytes that went through temporary files
+/// @param rowsAdded rows that were added
+/// @param rowsStored rows in the files, after those with the same key were merged
+/// @param files in key order; they do not overlap
+/// @param spilledBytes bytes that went through temporary files
 public record BulkSummary(long rowsAdded, long rowsStored, List<File> files, long spilledBytes) {
     public BulkSummary {
         files = List.copyOf(files);

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// Work that runs beside the thread that asked for it. The first failure is kept and is what everybody
-/// gets from then on. Any thread.
+/// Runs the background tasks of a bulk writer. The first failure is kept and reported to all later callers.
+/// Thread-safe.
 final class BulkTasks {
     private final Executor executor;
     private final Path directory;

@@ -6,7 +6,7 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A forward walk over sorted entries without range deletions.
+/// A forward cursor over sorted entries without range deletions.
 abstract class EntryCursor implements RowCursor {
     private static final byte[] NOTHING = {};
 

@@ -5,19 +5,17 @@ import io.helenus.sstable.model.RowReconciler;
 import java.util.Arrays;
 import java.util.List;
 
-/// Many sorted walks as one: entries with the same key are reconciled. What it costs grows little with
-/// the number of sources, as it seldom looks at a key twice.
+/// Merges many sorted cursors into one, and reconciles entries with the same key. Its cost grows slowly with the number
+/// of sources, because it rarely reads a key twice.
 ///
-/// The sources stand in a tree of losers: an inner node holds the source that lost there, and the
-/// winner over all has the next key. A source's key is known by how it differs from the last key that it
-/// lost to, or that was emitted: from which byte on (its *depth*), and the eight bytes from there (its
-/// *word*). Of two keys that are known against the same third and smaller one, the deeper is the
-/// smaller; at the same depth their words decide; only if these are the same, too, the keys are read.
-/// And whoever loses is from then on known against the winner, which is what the next match needs: all
-/// that stand on the winner's way through the tree lost to it.
+/// The sources form a loser tree with offset-value coding: an inner node holds the source that lost there, and the
+/// overall winner has the next key. A source's key is coded relative to the last key that it lost to, or that was
+/// emitted, by the offset of the first differing byte (its *depth*) and the eight bytes from there (its *word*). Of two
+/// keys that are coded against the same smaller key, the deeper one is smaller. At equal depth the words decide, and
+/// only if those are equal too are the keys read. The loser is then coded against the winner, which is what the next
+/// match needs, because all sources on the winner's path through the tree lost to it.
 ///
-/// Keys are compared as if zeros without end followed them, and where that makes no difference by their
-/// lengths. Owned by one thread; owns its sources and closes them.
+/// Keys are compared as if padded with zeros, and then by length. Owns its sources and closes them. Not thread-safe.
 final class EntryMerge extends EntryCursor {
     /// Depth of a key that is the same but for zeros at its end.
     private static final int EQUAL = Integer.MAX_VALUE;

@@ -3,7 +3,7 @@ package io.helenus.engine.bulk;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 
-/// Takes encoded entries, one after another, from one thread.
+/// Receives encoded entries in sequence, from one thread.
 interface EntryTarget {
     /// Takes an entry.
     ///

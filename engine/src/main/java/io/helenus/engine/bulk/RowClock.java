@@ -2,8 +2,8 @@ package io.helenus.engine.bulk;
 
 import java.util.function.LongSupplier;
 
-/// Microseconds since 1970 for one row after another. Looks at the clock once in a millisecond, in which a
-/// timer, which is far cheaper to ask, does not part from it. Any thread.
+/// A cheap source of row timestamps, in microseconds since 1970. It reads the wall clock once per millisecond and
+/// interpolates with the much cheaper monotonic timer, which does not drift from it in that time. Thread-safe.
 public final class RowClock implements LongSupplier {
     private static final long NANOS_MAX = 1_000_000;
     private static final long NANOS_PER_MICRO = 1_000;

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Writes rows into SSTables, without a node; `helenus bulk load`, or `nodetool import`, brings them
-/// into one. What an INSERT or UPDATE may say is what it may say on a node, with the same errors.
+/// Writes rows to SSTables without a running node; `helenus bulk load` or `nodetool import` then loads them. It accepts
+/// the same INSERT and UPDATE statements as a node, with the same errors.
 ///
 /// ```java
 /// try (SSTableBulkWriter writer =
@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// }
 /// ```
 ///
-/// Rows may come in any order and be far more than fit into memory. The directory appears when all of
-/// it is written: closed without [#finish], a writer leaves nothing. Used by one thread; further
-/// threads add rows through appenders of their own.
+/// Rows may be added in any order, and may far exceed the available memory. The directory appears only when it is
+/// complete: a writer that is closed without [#finish] leaves nothing behind. One thread uses the writer; further
+/// threads add rows through their own appenders.
 public final class SSTableBulkWriter implements AutoCloseable {
     /// As a value: the column is not written, where null would delete it.
     public static final Object UNSET = Unset.UNSET;

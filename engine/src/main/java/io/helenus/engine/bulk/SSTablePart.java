@@ -13,10 +13,10 @@ import io.helenus.sstable.model.TokensCursor;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// The part of an SSTable that a node owns: the partitions whose tokens lie in some ranges. The same
-/// part of the same file becomes the same bytes each time. Immutable; any thread.
+/// The part of an SSTable that a node owns: the partitions whose tokens are in the given ranges. The same part of the
+/// same file always yields the same bytes. Immutable and thread-safe.
 ///
-/// @param table that the file is of
+/// @param table the table that the file belongs to
 public record SSTablePart(BulkEnvironment environment, TableSchema table, TokenRanges owned) {
     private static final long CACHE_BYTES = 1 << 20;
 

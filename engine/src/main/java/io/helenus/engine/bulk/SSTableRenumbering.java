@@ -21,10 +21,9 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/// Writes an SSTable again for a table with the same columns, which were declared in another order.
-/// Cells and elements name their columns by numbers that follow from that order, and are sorted by
-/// them, so all of it is sorted again. The same file becomes the same bytes each time. One use, one
-/// thread.
+/// Rewrites an SSTable for a table whose columns are the same but were declared in another order. Cells and elements
+/// refer to columns by ids that depend on that order, and are sorted by them, so the whole file is sorted again. The
+/// same input always yields the same bytes. Single-use; not thread-safe.
 public final class SSTableRenumbering {
     private static final long CACHE_BYTES = 1 << 20;
 

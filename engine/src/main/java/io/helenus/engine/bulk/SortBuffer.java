@@ -8,12 +8,12 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
 
-/// Entries in memory: taken in any order, then sorted by key, then read. Reused; one thread at a time.
+/// An in-memory buffer of entries, which are added in any order, sorted by key, and then read. Reusable. Used by one
+/// thread at a time.
 ///
-/// Bytes lie in chunks and never move; what is sorted are pairs of token and place. Tokens are hashes,
-/// so a radix sort of their upper 33 bits leaves next to nothing to compare, unless many entries
-/// are of one partition: those are compared by their keys, in a merge sort that sees what is ascending
-/// already. Both keep entries with equal keys in the order of their arrival.
+/// The bytes are stored in chunks and never move; only pairs of token and offset are sorted. Tokens are hashes, so a
+/// radix sort on their upper 33 bits leaves almost nothing to compare, unless many entries belong to one partition.
+/// Those are compared by key, in a merge sort that detects sorted runs. Both sorts are stable.
 final class SortBuffer implements EntryTarget {
     /// A record in a chunk: key length (4), value length (4), key, value.
     private static final int HEADER_BYTES = 2 * Integer.BYTES;

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/// Rows that come in order go straight into the SSTables, on the appender's thread: one entry is held
-/// back, as the next may have the same key. A second thread, which would have to get the rows from the
-/// first one's caches, makes them dearer.
+/// Writes rows that arrive in order directly to SSTables, on the appender's thread. One entry is held back, because the
+/// next may have the same key. A second thread would raise the cost per row, because it would have to fetch the rows
+/// from the first thread's CPU caches.
 final class SortedSink extends BulkSink implements EntryTarget {
     private static final int PROGRESS_ENTRIES = 1024;
 

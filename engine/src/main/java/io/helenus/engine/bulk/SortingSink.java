@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// The external sort: full buffers are sorted and spilled, and at the end everything is merged, a
-/// range of tokens to each thread.
+/// The external sort: sorts and spills full buffers, and finally merges everything, with one token range for each
+/// thread.
 final class SortingSink extends BulkSink {
     /// A merge reads a block of each spill: more at a time would be memory without limit. Each thread
     /// merges for itself.

@@ -1,9 +1,9 @@
 package io.helenus.engine.bulk;
 
-/// A range of tokens as row keys begin with them: in unsigned order.
+/// A token range in the unsigned order of row key prefixes.
 ///
-/// @param from included
-/// @param to excluded, unless it reaches to the end
+/// @param from inclusive
+/// @param to exclusive, unless the range extends to the end
 record TokenSpan(long from, long to, boolean isToEnd) {
     static final TokenSpan ALL = new TokenSpan(0, 0, true);
 

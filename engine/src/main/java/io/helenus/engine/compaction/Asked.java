@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Something that an operator asked for: one compaction, or several one after another. Guarded by the
-/// manager's lock.
+/// A compaction request from an operator, which runs as one compaction or several in sequence. Guarded by the manager's
+/// lock.
 final class Asked {
     final Compactions.Kind kind;
     final TableState table;

@@ -7,8 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// What operators asked for and is not finished, the oldest first. Of each table one is at work at a time,
-/// and that begins when nothing else runs there. Guarded by the manager's lock.
+/// The operator's unfinished compaction requests, oldest first. At most one request per table is active, and it starts
+/// when no other compaction of that table is running. Guarded by the manager's lock.
 final class AskedQueue {
     private final List<Asked> asked = new ArrayList<>();
 

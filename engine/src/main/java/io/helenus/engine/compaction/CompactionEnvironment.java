@@ -9,14 +9,14 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// All that may differ between two runs of a node's compactions.
+/// The injected dependencies of a node's compactions.
 ///
-/// @param executor runs steps of compactions, which do I/O and take some ten milliseconds each
-/// @param timer runs something after a while, on whatever thread, as it only goes to the executor
-/// @param uuids version 1
+/// @param executor runs compaction steps, which do I/O and take tens of milliseconds each
+/// @param timer runs a task after a delay, on any thread, because the task only submits to the executor
+/// @param uuids generates version 1 UUIDs
 /// @param owned the tokens whose data the node keeps
 /// @param purgeLimits which tombstones of a table repair has verified
-/// @param itemsPerStep how many items a step writes at most
+/// @param itemsPerStep the maximum number of items that a step writes
 public record CompactionEnvironment(
         Executor executor,
         Timer timer,

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 
-/// The compactions of the last week, in a file that is appended to and never forced: losing the end of
-/// it in a crash harms nobody. Format: see the package. Any thread; read when it is first needed.
+/// The compactions of the last week, in an append-only file (format: see the package). The file is never fsynced,
+/// because losing its tail in a crash is harmless. It is read on first use. Thread-safe.
 final class CompactionHistory {
     static final String FILE_NAME = "compaction_history";
     private static final int ENTRIES_MAX = 2_000;

@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// One compaction: merges its files, purges, writes, and exchanges old files for new ones in one edit
-/// of the manifest. Done in steps, so it can be throttled and stopped; steps may run on different
-/// threads, one after the other. Its files have been reserved, which keeps them open.
+/// One compaction: merges and purges its input SSTables, writes the outputs, and replaces the inputs in one manifest
+/// edit. It runs in steps, so that it can be throttled and stopped; the steps are sequential but may run on different
+/// threads. Its inputs are reserved, which keeps them open.
 final class CompactionJob {
     /// A step ends after so many bytes at most.
     private static final int BYTES_PER_STEP = 2 << 20;

@@ -2,7 +2,7 @@ package io.helenus.engine.compaction;
 
 import io.helenus.engine.storage.TableStore;
 
-/// What compactions have to say to their node's log and metrics. Any thread calls it; must not block.
+/// Receives compaction events for the node's log and metrics. Called on any thread; must not block.
 public interface CompactionListener {
     /// One has begun.
     ///

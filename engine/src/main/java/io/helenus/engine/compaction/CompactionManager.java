@@ -21,13 +21,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Owns which compactions of a node run and wait. Any thread calls it; its state is guarded by its lock,
-/// held for moments and never for I/O. Planning and the steps of compactions run on the environment's
-/// executor: planning by one thread at a time, each compaction by one thread at a time.
+/// Schedules the running and pending compactions of a node. Thread-safe: its state is guarded by its lock, which is
+/// held briefly and never during I/O. Planning and compaction steps run on the environment's executor; planning and
+/// each compaction use one thread at a time.
 ///
-/// What operators ask for goes first and has a table for itself: as long as something asked for is
-/// unfinished, the table's strategy starts nothing. A compaction that fails leaves its table alone for a
-/// while; one that meets damage marks the file, which is then never chosen again.
+/// An operator's request has priority and exclusive use of its table: while it is unfinished, the table's strategy
+/// starts nothing. After a failed compaction the table is not compacted for a while. A compaction that finds corruption
+/// marks the SSTable, which is then never selected again.
 public final class CompactionManager implements Compactions {
     private static final long MIB = 1L << 20;
     private static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(60);

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The files that one compaction writes, one after another. Closed without [#publish], it leaves
-/// nothing behind. One thread at a time.
+/// The SSTables that one compaction writes, in sequence. Closing it without [#publish] deletes them. Used by one thread
+/// at a time.
 final class CompactionOutput implements AutoCloseable {
     private final TableStore table;
     private final SSTableOptions options;

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What became of a node's compactions: counts since its start, the history, and what the listener is told.
-/// Any thread.
+/// Records the outcomes of a node's compactions: updates the counters since startup and the history, and notifies the
+/// listener. Thread-safe.
 final class CompactionRecords {
     private static final long RATE_NANOS = TimeUnit.MINUTES.toNanos(15);
     private static final long MICROS_PER_MILLI = 1_000;

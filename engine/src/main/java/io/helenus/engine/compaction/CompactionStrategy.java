@@ -5,9 +5,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.LongPredicate;
 
-/// Chooses files to compact: a function of what is known of them, without I/O and without memory.
-/// Files that were repaired and those that were not are never compacted with each other, so a strategy
-/// is asked for each of the two groups.
+/// Selects SSTables to compact, as a stateless function of their metadata that does no I/O. Repaired and unrepaired
+/// SSTables are never compacted together, so a strategy is called once for each group.
 sealed interface CompactionStrategy
         permits SizeTieredStrategy, LeveledStrategy, TimeWindowStrategy, UnifiedStrategy {
 

@@ -9,10 +9,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-/// What an operator may ask of a node's compactions, and see of them. Any thread; nothing blocks.
+/// The operator's interface for controlling and inspecting a node's compactions. Thread-safe and non-blocking.
 ///
-/// What is asked for goes before what strategies want, runs although compaction is disabled, and
-/// waits for files that another compaction works on.
+/// A requested compaction has priority over the strategies' candidates, runs even if compaction is disabled, and waits
+/// for SSTables that another compaction is using.
 public interface Compactions {
     /// Why something is compacted, with Cassandra's words for it.
     enum Kind {

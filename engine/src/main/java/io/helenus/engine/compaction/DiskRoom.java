@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// Keeps compactions within the room that the disk has: each may need as much as its input has, and those
-/// that run still need what they have not written. Any thread, without the manager's lock.
+/// Keeps compactions within the free disk space. Each may need as much space as its input takes, and running
+/// compactions still need the part that they have not written yet. Called on any thread, without the manager's lock.
 final class DiskRoom {
     private final LongSupplier bytesAhead;
     private final CompactionListener listener;

@@ -2,8 +2,8 @@ package io.helenus.engine.compaction;
 
 import java.util.List;
 
-/// Finds files that can go without being read: all in them was deleted or has expired before the grace
-/// period began, and nothing that they shadow is left anywhere. Pure.
+/// Finds fully expired SSTables, which can be dropped without being read: all their content was deleted or expired
+/// before the grace period, and they shadow no data elsewhere. A pure function.
 final class ExpiredFiles {
     private ExpiredFiles() {}
 

@@ -1,17 +1,17 @@
 package io.helenus.engine.compaction;
 
-/// What strategies know of a file: its statistics, at one moment.
+/// A snapshot of an SSTable's statistics, as input for the strategies.
 ///
-/// @param bytes on disk
+/// @param bytes size on disk
 /// @param firstToken of its first key
 /// @param lastToken of its last key, inclusive
-/// @param maxDropTime seconds at which the last of what it holds has been deleted or has expired;
-///     [Long#MAX_VALUE] if something in it stays for good
-/// @param droppable which part of it is deleted, or has expired, for longer than the grace period
+/// @param maxDropTime the time in seconds by which all its content is deleted or expired; [Long#MAX_VALUE] if some of
+///     it never expires
+/// @param droppable the fraction that has been deleted or expired for longer than the grace period
 /// @param hotness reads per second and partition
-/// @param repaired whether repair has vouched for it
-/// @param damaged whether it cannot be read in full: nothing is known of what it shadows
-/// @param level that it was given last by leveled compaction; 0 for none
+/// @param repaired whether it is marked as repaired
+/// @param damaged whether it cannot be read in full, so that the data it shadows is unknown
+/// @param level its last level under leveled compaction; 0 for none
 record FileFacts(
         long generation,
         long bytes,

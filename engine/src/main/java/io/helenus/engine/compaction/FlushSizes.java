@@ -5,8 +5,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 
-/// How large the flushed files of a table are on average: learned from files that are new to it and that no
-/// compaction has made. Any thread.
+/// Tracks the average size of a table's flushed SSTables, from the new SSTables that no compaction produced.
+/// Thread-safe.
 final class FlushSizes {
     /// Of the newest file.
     private static final double WEIGHT = 0.25;

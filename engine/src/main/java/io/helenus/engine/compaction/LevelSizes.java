@@ -1,9 +1,9 @@
 package io.helenus.engine.compaction;
 
-/// How much each level above 0 is to hold at most. The highest one may grow to what the options say. Those
-/// below it go by what there is, not by what there might be: together they get less than a tenth of it, so at
-/// any size of a table nine tenths of its rows are in one file alone. With limits that do not move, a table
-/// that has just outgrown a level would have half of its rows twice.
+/// The target sizes of the levels above 0. The highest level may grow to the size that the options allow. The targets
+/// of lower levels follow the actual data size and total less than a tenth of the highest level, so at any table size
+/// nine tenths of the rows are in only one SSTable. With fixed targets, a table that has just outgrown a level would
+/// store half of its rows twice.
 final class LevelSizes {
     /// How much the highest level has, in units of what all below it get together; a bit more than ten.
     private static final double SLACK = 1.2;

@@ -9,19 +9,18 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds what a table in levels needs at one moment. A level is the more urgent the further it is over
-/// what it should hold; a more urgent one that has to wait for a running compaction keeps others from
-/// starting on its files, so no level starves.
+/// Selects the next compactions of a table under leveled compaction. A level's urgency is how far it exceeds its target
+/// size. A more urgent level that has to wait for a running compaction prevents others from starting on its SSTables,
+/// so no level starves.
 ///
-/// Files go up one by one: each time that which has the least to be merged with. Files of level 0 go up
-/// together, and past levels that are far smaller than they are, as after a bulk load. As long as they do
-/// not make up one file of the wanted size, they are compacted among themselves; so they are when too many
-/// have gathered.
+/// SSTables are promoted one at a time, choosing the one that overlaps the least data in the next level. Level 0
+/// SSTables are promoted together, and skip levels that are far smaller than they are, as after a bulk load. They are
+/// compacted among themselves while their total is below the target SSTable size, or when too many have accumulated.
 ///
-/// **Why levels stay free of overlaps** while several compactions run: a compaction takes all files of its
-/// target that it overlaps, so what it touches is one connected range of tokens. Two of them can only meet
-/// in a file, and then one waits. Files of level 0 have gaps between them that their result may cover, so one
-/// compaction at a time takes some of them up, and whatever lies between them.
+/// **Why levels stay free of overlaps** under concurrent compactions: a compaction includes all SSTables of the target
+/// level that it overlaps, so it covers one contiguous token range. Two compactions can conflict only by needing the
+/// same SSTable, and then one waits. The output of level 0 SSTables may cover the gaps between them, so only one
+/// compaction at a time promotes from level 0, and it includes whatever lies in those gaps.
 final class LeveledPlan {
     /// How far over its limit data from level 0 may bring a level, to save the way through all of them.
     private static final double EXCESS_MAX = 5;

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Files of one size in levels, each of which holds ten times as much as the one below and has every
-/// partition in one file at most. Nine tenths of the data are then in the highest level, and most reads
-/// look into one file. Flushed files are level 0, where they may overlap. See [LeveledPlan] for what is
-/// compacted when, and [LevelSizes].
+/// Leveled compaction (LCS). SSTables of one size are arranged in levels. Each level holds ten times as much as the one
+/// below, and has each partition in at most one SSTable. Nine tenths of the data are then in the highest level, and
+/// most reads touch one SSTable. Flushed SSTables are in level 0, where they may overlap. [LeveledPlan] selects the
+/// compactions, and [LevelSizes] sets the sizes of the levels.
 record LeveledStrategy(StrategyOptions.Leveled options, TableCompaction.Tombstones tombstones)
         implements CompactionStrategy {
     @Override

@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/// Files by level. Above level 0 no two files of a level overlap. What a file says of its level may be
-/// out of date: it was switched to another strategy and back, came from elsewhere, or was repaired. So a
-/// file that overlaps another one of its level counts for level 0. Damaged files have no level, as they
-/// cannot move.
+/// A table's SSTables, grouped by level. Above level 0, the SSTables of a level do not overlap. A recorded level may be
+/// stale, because the strategy was changed and changed back, or the SSTable was imported or repaired. An SSTable that
+/// overlaps another of its level is therefore treated as level 0. Corrupt SSTables have no level, because they cannot
+/// be compacted.
 final class Levels {
     static final int HIGHEST = 8;
 

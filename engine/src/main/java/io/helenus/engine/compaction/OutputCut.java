@@ -3,10 +3,10 @@ package io.helenus.engine.compaction;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Where one output of a compaction ends and the next begins; always between two tokens.
+/// Defines where a compaction switches from one output SSTable to the next, which is always between two tokens.
 ///
 /// @param tokens ascending: an output ends before each of them
-/// @param sizes an output ends when it has so many bytes; the last holds for all further ones
+/// @param sizes the size in bytes at which each output ends; the last size applies to all further outputs
 record OutputCut(List<Long> tokens, List<Long> sizes) {
     private static final double RING = 0x1p64;
 

@@ -4,7 +4,7 @@ import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.UnloggedChanges;
 import java.util.List;
 
-/// Which part of a table belongs to this node.
+/// The token ranges of a table that this node replicates.
 @FunctionalInterface
 public interface OwnedTokens {
     /// Tokens after the start, up to and with the end.

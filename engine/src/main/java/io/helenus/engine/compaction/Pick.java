@@ -3,12 +3,12 @@ package io.helenus.engine.compaction;
 import io.helenus.sstable.file.SSTableOptions;
 import java.util.List;
 
-/// A compaction that a strategy wants.
+/// A compaction candidate that a strategy has selected.
 ///
-/// @param files read and replaced
-/// @param expired removed without being read: nothing in them matters any more
+/// @param files the SSTables to read and replace
+/// @param expired fully expired SSTables, which are removed without being read
 /// @param cut where one output ends and the next begins
-/// @param urgency compactions of a higher one go first
+/// @param urgency higher values run first
 /// @param target where the result goes
 record Pick(
         Compactions.Kind kind,

@@ -17,8 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// Makes plans: asks a table's strategy, or turns what an operator wants into compactions. Holds
-/// nothing; used by the manager.
+/// Plans compactions for the manager, from a table's strategy or from an operator's request. Stateless.
 final class PlanMaker {
     private static final long MICROS_PER_SECOND = 1_000_000;
     private static final long LEVELED_EXPIRED_CHECK_SECONDS = 600;

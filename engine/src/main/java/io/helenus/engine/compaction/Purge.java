@@ -8,8 +8,8 @@ import io.helenus.sstable.model.PurgeRules;
 import io.helenus.sstable.model.RowKeys;
 import java.util.function.BooleanSupplier;
 
-/// What one compaction may drop. Asks for the timestamps of a partition elsewhere only when there is
-/// something in it that is past its grace period, and then once. One thread at a time.
+/// Decides what one compaction may purge. It looks up a partition's timestamps outside the compaction at most once, and
+/// only if the partition has something past its grace period. Used by one thread at a time.
 final class Purge implements PurgeRules {
     private final TableCompaction table;
     private final long nowSeconds;

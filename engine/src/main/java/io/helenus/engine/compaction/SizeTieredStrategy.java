@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/// Compacts files of about the same size with each other, so a row is rewritten as often as sizes
-/// double. Of several groups that are large enough, the one that is read most goes first.
+/// Size-tiered compaction (STCS). Compacts SSTables of similar size together, so the number of times that a row is
+/// rewritten is logarithmic in the data size. Among the buckets that are large enough, the most read one goes first.
 record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.Tombstones tombstones)
         implements CompactionStrategy {
     private static final long SPLIT_BYTES_MIN = 50L << 20;

@@ -3,7 +3,7 @@ package io.helenus.engine.compaction;
 import java.util.Arrays;
 import java.util.List;
 
-/// What a table says of how its files are chosen, checked. The names of the options are Cassandra's.
+/// The validated options of a table's compaction strategy. The option names are Cassandra's.
 public sealed interface StrategyOptions {
     /// How wide a group of files is that overlap.
     enum OverlapInclusion {

@@ -4,17 +4,17 @@ import io.helenus.sstable.model.DroppedCells;
 import io.helenus.sstable.model.RowReader;
 import java.util.Objects;
 
-/// What compaction needs to know of a table's schema; changes with ALTER.
+/// The parts of a table's schema that compaction needs. ALTER replaces them.
 ///
 /// @param enabled whether the strategy starts compactions
-/// @param tombstones when a single file is rewritten for the deletions in it
-/// @param gcGraceSeconds how long deletions stay
-/// @param onlyPurgeRepaired whether deletions stay until repair has vouched for them
-/// @param overlapping which newer data outside of a compaction its files are relieved of
+/// @param tombstones when a single SSTable is rewritten to purge its tombstones
+/// @param gcGraceSeconds how long tombstones are kept
+/// @param onlyPurgeRepaired whether tombstones are kept until they are repaired
+/// @param overlapping which newer data outside a compaction is used to drop shadowed data from its inputs
 /// @param logAll whether each decision is logged
-/// @param dropped what goes with dropped columns
-/// @param hasElements whether there are columns of several cells
-/// @param deciding the column by which alone rows are there, or [RowReader#ALL]
+/// @param dropped the cells of dropped columns
+/// @param hasElements whether the table has multi-cell columns
+/// @param deciding the column that alone determines whether a row is live, or [RowReader#ALL]
 public record TableCompaction(
         StrategyOptions strategy,
         boolean enabled,

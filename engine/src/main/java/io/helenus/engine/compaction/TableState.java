@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the manager knows of one table. Guarded by the manager's lock, but for what planning alone
-/// uses, which one thread does at a time.
+/// The manager's state for one table. Guarded by the manager's lock, except for the fields that only planning uses,
+/// which runs on one thread at a time.
 final class TableState {
     final TableStore store;
     TableCompaction settings;

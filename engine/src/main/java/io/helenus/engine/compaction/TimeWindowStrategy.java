@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/// For time series: files are grouped by the window in which their newest write lies. In the newest
-/// window they are compacted by size; in each older one all together, so it ends up as one file and is
-/// left alone until all in it has expired and the file goes as a whole. Late data is a second file of
-/// an old window, and is compacted with the first.
+/// Time-window compaction (TWCS), for time series. SSTables are grouped by the window of their newest write. The newest
+/// window is compacted by size tiers. Each older window is compacted into one SSTable, which is left alone until it has
+/// fully expired and is dropped. Late data forms a second SSTable in an old window, and is compacted with the first.
 record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.Tombstones tombstones)
         implements CompactionStrategy {
     private static final long NANOS_PER_MILLI = 1_000_000;

@@ -3,8 +3,8 @@ package io.helenus.engine.compaction;
 import java.util.Comparator;
 import java.util.List;
 
-/// Decides whether a file is worth rewriting alone, for the deletions in it, as Cassandra does: by its
-/// histogram of deletion times, its age, and how much of it no other file overlaps. Pure.
+/// Decides whether a single SSTable is worth rewriting to purge its tombstones. As in Cassandra, this depends on its
+/// histogram of deletion times, its age, and how much of it no other SSTable overlaps. A pure function.
 final class TombstoneCompaction {
     /// A file whose deletions cannot go yet must not be rewritten again and again.
     private static final long AGE_MIN_SECONDS = 60;

@@ -7,11 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Tiered, leveled or anything between. Files are in levels by their *density*, the size they would have
-/// if they covered all tokens; each level is a fan-out denser than the one below. In a level, files are
-/// compacted where too many of them overlap. Outputs are cut at fixed tokens into as many parts as their
-/// density asks for, so files stay of a bounded size and compactions of different parts of the ring run
-/// beside each other.
+/// Unified compaction (UCS), which can be tiered, leveled or anything in between. SSTables are assigned to levels by
+/// *density*, the size that they would have if they covered all tokens. Each level is denser than the one below by the
+/// fanout factor. Within a level, SSTables are compacted where too many of them overlap. Outputs are split at fixed
+/// tokens into a number of shards that depends on their density, so SSTable sizes stay bounded and different parts of
+/// the ring are compacted concurrently.
 record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombstones tombstones)
         implements CompactionStrategy {
     private static final double FLUSH_BYTES_MIN = 1 << 20;

@@ -3,10 +3,10 @@ package io.helenus.engine.compaction;
 import io.helenus.engine.storage.SSTable;
 import java.util.List;
 
-/// A compaction that a table's strategy wants.
+/// A pending compaction that a table's strategy has selected.
 ///
-/// @param files that are to be compacted
-/// @param expired that go unread
+/// @param files the SSTables to compact
+/// @param expired fully expired SSTables, which are dropped without being read
 record Wanted(TableState table, Pick pick, List<SSTable> files, List<SSTable> expired) {
     Wanted {
         files = List.copyOf(files);

@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the plain content of an encrypted file, as long as it was when it was opened. Any number of threads.
+/// Reads the plain content of an encrypted file, up to the length that it had when it was opened. Any number of
+/// threads.
 ///
 /// The position of an offset is estimated from the file's ratio of stored to plain bytes. For an SSTable, whose
 /// writes are of one size, the first estimate holds; a binary search is the fallback.

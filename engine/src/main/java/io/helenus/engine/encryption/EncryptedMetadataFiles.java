@@ -13,9 +13,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Encrypts the files of the metadata directory. A file that is not stored as new files are is rewritten when it
-/// is first read or opened. Damaged bytes read as filler, which the checksums of these files reject. Any thread;
-/// one instance for a directory.
+/// Encrypts the files of the metadata directory. A file that does not match the current encryption settings is
+/// rewritten when it is first read or opened. Damaged bytes read as filler, which the checksums of these files reject.
+/// Any thread; one instance for a directory.
 final class EncryptedMetadataFiles implements MetadataFiles {
     /// Holds a clock reading only, and is overwritten every few seconds.
     private static final String PLAIN_NAME = "timestamps";

@@ -7,7 +7,7 @@ import java.util.Arrays;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/// What the first bytes of a stored file say about its encryption.
+/// The encryption header of a stored file.
 ///
 /// @param envelope an intact copy, if there is one
 record FileHeader(Kind kind, @Nullable KeyEnvelope envelope) {

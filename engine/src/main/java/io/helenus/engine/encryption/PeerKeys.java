@@ -13,8 +13,8 @@ import javax.crypto.KEM;
 import javax.crypto.SecretKey;
 import org.jspecify.annotations.Nullable;
 
-/// Has the key of one file unwrapped by another node that has its master key; the package describes the messages.
-/// Any thread; requests block.
+/// Asks another node that has the master key to unwrap the key of one file; the package describes the messages. Any
+/// thread; requests block.
 public final class PeerKeys {
     private static final String CURVE = "X25519";
     private static final String KEM_ALGORITHM = "DHKEM";

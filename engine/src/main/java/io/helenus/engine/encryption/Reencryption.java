@@ -15,8 +15,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/// One run that rewrites all files of a running node that are not stored as new files are. The content of a file
-/// does not change, so manifests, indexes and cached blocks stay valid. One thread, which blocks.
+/// One run that rewrites all files of a running node that do not match the current encryption settings. The content of
+/// a file does not change, so manifests, indexes and cached blocks stay valid. One thread, which blocks.
 public final class Reencryption {
     /// A snapshot that is taken during a pass links files that the pass has not reached.
     private static final int PASSES_MAX = 5;

@@ -3,8 +3,8 @@ package io.helenus.engine.error;
 import java.util.HexFormat;
 import java.util.Map;
 
-/// What went wrong with a request, in the words and with the code that its client gets.
-/// Carries no stack trace: it describes the request, not a place in our code.
+/// The failure of a request, with the message and error code that the client receives. It has no stack trace, because
+/// the cause is the request and not the code.
 public class CqlException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.error;
 
-/// Data that is intact, but that a later release wrote. It is neither guessed at nor touched: the node does
-/// not start, and whatever else met it does nothing.
+/// Data is intact, but a later release wrote it. It is neither interpreted nor modified: the node does not start, and
+/// any other operation that encounters it does nothing.
 public final class NewerVersionException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -6,8 +6,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/// Letters, digits and signs that ASCII has without their marks or in another shape. What it has nothing for stays as
-/// it is: vowel signs of Hindi or Thai are no marks. Any thread.
+/// Folds letters, digits and symbols to their ASCII equivalents, for example by removing diacritics. Characters without
+/// an equivalent are unchanged: Hindi and Thai vowel signs are not treated as diacritics. Thread-safe.
 final class AsciiFolding {
     private static final String FILE = "ascii-folding.txt";
     private static final int COMMENT_LINES =

@@ -3,7 +3,8 @@ package io.helenus.engine.index;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 
-/// The places that two walks have in common: a row that one has, and the other its partition, is one.
+/// The intersection of two position iterators. A row matches if one iterator has the row and the other has its
+/// partition.
 public final class CommonPlaces implements Places {
     private final Places one;
     private final Places other;

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/// What English words have in common with their other forms: Martin Porter's second algorithm for English, as Snowball
-/// has it. Takes words in lower case; others are left as they are, but for their endings. One word; one thread.
+/// The English Snowball stemmer (Porter2, by Martin Porter). It expects lower-case words; of other words, only the
+/// endings are changed. An instance stems one word and is not thread-safe.
 final class EnglishStemmer {
     private static final String VOWELS = "aeiouy";
     private static final Set<String> DOUBLES =

@@ -3,7 +3,8 @@ package io.helenus.engine.index;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 
-/// Which terms of an index are looked for: one, or a range; or which vectors, those nearest to another one. Immutable; its arrays are not to be changed.
+/// The target of an index search: one term, a range of terms, or the nearest neighbours of a vector. Immutable; its
+/// arrays must not be modified.
 public final class IndexSearch {
     /// The order is that of the numbers in messages.
     public enum Kind {

@@ -11,8 +11,8 @@ import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowView;
 import java.util.List;
 
-/// How large what an entry has for an index is, as Apache Cassandra counts it: there it is the key of a partition.
-/// Stateless.
+/// Computes the size of an entry's indexed value as Apache Cassandra does, where the value is a partition key of the
+/// index. Stateless.
 final class IndexedBytes {
     /// What a key of two parts has beside them.
     private static final int ENTRY_FRAME = 6;

@@ -5,7 +5,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowView;
 
-/// An entry of a table in place, with its key in two parts, as a mutation has it. Re-wrapped; one thread.
+/// A view of a table entry whose key is in two parts, as in a mutation. Reusable; not thread-safe.
 public final class IndexedEntry {
     private static final byte[] NOTHING = {};
 

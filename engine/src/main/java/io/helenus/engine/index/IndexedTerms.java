@@ -2,7 +2,8 @@ package io.helenus.engine.index;
 
 import org.jspecify.annotations.Nullable;
 
-/// An index as storage sees it. Immutable; used by any thread, with an entry and a collector of its own.
+/// Storage's view of an index, which extracts the terms of an entry. Immutable; each thread passes its own entry and
+/// collector.
 public interface IndexedTerms {
     /// Unique in its table for ever.
     int id();

@@ -3,8 +3,8 @@ package io.helenus.engine.index;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 
-/// Places within a range of keys as rows that say nothing: so a replica tells others what its index knows, in the
-/// form in which it tells of rows. Closes the places.
+/// Presents the index matches in a key range as a cursor of empty rows, so that a replica can send them to other nodes
+/// in the same format as rows. Closes the position iterator.
 public final class PlaceCursor implements RowCursor {
     private final Places places;
     private final byte[] start;

@@ -3,7 +3,7 @@ package io.helenus.engine.index;
 import io.helenus.sstable.model.RowKeys;
 import java.util.List;
 
-/// Places that are all known.
+/// A position iterator over a list in memory.
 public final class PlaceList implements Places {
     private final List<byte[]> places;
     private int at = -1;

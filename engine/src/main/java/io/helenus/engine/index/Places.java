@@ -2,8 +2,8 @@ package io.helenus.engine.index;
 
 import io.helenus.sstable.model.RowKeys;
 
-/// A walk over places, each once, in the order of the table's keys. A place is the key of a row, or, ended with
-/// `10`, of a partition with all of its rows. One thread; slices are valid until the next call.
+/// An iterator over distinct row positions, in the table's key order. A position is a row key or, if it ends with `10`,
+/// stands for a partition and all its rows. Slices are valid until the next call. Not thread-safe.
 public interface Places extends AutoCloseable {
     /// Moves to the next place.
     ///

@@ -4,7 +4,7 @@ import io.helenus.engine.index.vector.VectorCode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 
-/// Puts postings together. Reused; one thread.
+/// Encodes and collects postings. Reusable; not thread-safe.
 public abstract class PostingCollector {
     private final ByteWriter posting = new ByteWriter(64);
 

@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/// Takes the postings of an SSTable in the order of its entries, and gives them in theirs. What does not fit its
-/// memory goes to sorted runs on disk. One thread at a time.
+/// Sorts the postings of an SSTable from entry order into posting order. Spills sorted runs to disk when its memory is
+/// full. Used by one thread at a time.
 public final class PostingSorter extends PostingCollector implements AutoCloseable {
     /// Gives files for runs.
     public interface Runs {

@@ -2,8 +2,8 @@ package io.helenus.engine.index;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// A walk over the postings of one part of an index, or of several that follow each other in the table's order.
-/// Those of one term come in the order of their places. One thread; slices are valid until the next call.
+/// An iterator over the postings of one index part, or of several parts that are consecutive in the table's key order.
+/// The postings of one term are in position order. Slices are valid until the next call. Not thread-safe.
 public interface Postings extends AutoCloseable {
     int TERM_BYTES_MAX = 255;
 

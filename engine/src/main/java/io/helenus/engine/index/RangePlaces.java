@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The places of a range of terms. They come term by term, so all of them are looked through, and the first some
-/// thousands are kept in memory; behind those it looks through them again.
+/// Iterates over the positions that match a range of terms. Postings are ordered by term, so it scans all of them and
+/// keeps the first few thousand positions in memory. When those are consumed, it scans again.
 public final class RangePlaces implements Places {
     /// Opens a walk over all parts of the index.
     public interface Source {

@@ -11,8 +11,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// How a SASI index sees the values of its column, by its options. One whose mode is `CONTAINS` has, beside each
-/// term, the bytes from each place in it on, three of them: so it finds what is in the middle of texts.
+/// Derives the terms of a SASI index from column values, according to the index options. In `CONTAINS` mode it also
+/// indexes the three bytes at each offset of a term (trigrams), which allows substring searches.
 final class SasiTerms implements ValueTerms {
     /// Which questions an index answers.
     private enum Mode {

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 
-/// English words that are in so many texts that an index may leave them out. Any thread.
+/// Common English words that an index may omit. Thread-safe.
 final class StopWords {
     private static final String FILE = "english-stop-words.txt";
     private static final Set<String> ALL = read();

@@ -3,7 +3,7 @@ package io.helenus.engine.index;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 
-/// The places of one term, out of all parts of an index.
+/// Iterates over the positions that match one term, merged from all parts of an index.
 public final class TermPlaces implements Places {
     private final byte[] term;
     private final Postings[] parts;

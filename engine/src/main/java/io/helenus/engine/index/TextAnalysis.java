@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What an index takes for the same text: by the options `case_sensitive`, `normalize` and `ascii` of
-/// storage-attached indexes. Immutable.
+/// Normalizes text according to the storage-attached index options `case_sensitive`, `normalize` and `ascii`.
+/// Immutable.
 record TextAnalysis(boolean ignoresCase, boolean normalizes, boolean foldsToAscii)
         implements ValueTerms {
     public static final String CASE_SENSITIVE = "case_sensitive";

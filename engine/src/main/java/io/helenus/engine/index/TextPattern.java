@@ -2,7 +2,7 @@ package io.helenus.engine.index;
 
 import java.util.Arrays;
 
-/// What LIKE asks of a text. Immutable; its array is not to be changed.
+/// The pattern of a LIKE restriction. Immutable; its array must not be modified.
 public final class TextPattern {
     /// Where a value has the text.
     public enum Kind {

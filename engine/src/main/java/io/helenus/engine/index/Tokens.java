@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Into what the analyzers of SASI indexes make a text: the options are theirs. Immutable.
+/// Splits a text into tokens as the analyzers of SASI indexes do, with the same options. Immutable.
 final class Tokens {
     /// How a text is divided.
     private enum Division {

@@ -2,13 +2,13 @@ package io.helenus.engine.index;
 
 import io.helenus.engine.index.vector.VectorCode;
 
-/// What storage has to know of an index on vectors. Immutable.
+/// Storage's view of a vector index. Immutable.
 ///
-/// @param code by which its vectors are compared
-/// @param column that has them
-/// @param isStatic whether a vector is one of a whole partition
-/// @param links that a vector has in a graph
-/// @param beam how many vectors are looked at when one is linked
-/// @param thorough whether searches take more time, to miss less
+/// @param code the quantization by which vectors are compared
+/// @param column the indexed column
+/// @param isStatic whether a vector belongs to a whole partition
+/// @param links the number of neighbours of a vector in a graph
+/// @param beam the number of candidates examined when a vector is inserted
+/// @param thorough whether searches spend more time for a higher recall
 public record VectorIndex(
         VectorCode code, int column, boolean isStatic, int links, int beam, boolean thorough) {}

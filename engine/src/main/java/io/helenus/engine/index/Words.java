@@ -4,8 +4,9 @@ import java.lang.Character.UnicodeScript;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The words of a text, by the boundaries of Unicode's annex 29: letters and digits that follow each other, also with
-/// a point or an apostrophe between two of them; in scripts without spaces each sign, or run of signs. Stateless.
+/// Splits a text at the word boundaries of Unicode Standard Annex 29. A word is a run of letters and digits, which may
+/// have a period or an apostrophe between two of them. In scripts without spaces it is a single character or a run of
+/// characters. Stateless.
 final class Words {
     /// What a character is for a word.
     private enum Kind {

@@ -9,8 +9,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// A JSON value. Written with [#text], read with [#parse]. Immutable but for [Members], which is
-/// filled by whoever makes it.
+/// A JSON value, written with [#text] and read with [#parse]. Immutable except for [Members], which its creator fills.
 public sealed interface Json {
 
     record Text(String value) implements Json {}

@@ -7,7 +7,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
-/// Writes and reads JSON (RFC 8259). One thread per object.
+/// Writes and reads JSON (RFC 8259). Not thread-safe.
 final class JsonText {
     private static final int DEPTH_MAX = 64;
     private static final int VALUE_BYTES = 48;
@@ -145,7 +145,8 @@ final class JsonText {
         String found =
                 at < text.length() ? "'" + text.charAt(at) + "' stands there" : "the text ends";
         return new IllegalArgumentException(
-                "no JSON: expected %s at character %d, but %s".formatted(expected, at + 1, found));
+                "not valid JSON: expected %s at character %d, but %s"
+                        .formatted(expected, at + 1, found));
     }
 
     private void skipBlanks() {

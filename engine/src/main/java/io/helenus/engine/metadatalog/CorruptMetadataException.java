@@ -1,6 +1,6 @@
 package io.helenus.engine.metadatalog;
 
-/// A metadata file contradicts itself. The node does not start with it.
+/// A metadata file is corrupt, which prevents the node from starting.
 public final class CorruptMetadataException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

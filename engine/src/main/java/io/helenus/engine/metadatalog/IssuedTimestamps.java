@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// The latest timestamp that the node has given to a write, in the file `timestamps`, so that those after
-/// a restart are later even if the clock was set back meanwhile: else new writes would lose against the
-/// ones that they replace. Written now and then and not forced: what the last moment before a crash
-/// adds is lost only if the clock is set back in the same moment. Any thread.
+/// Persists the latest write timestamp that the node has issued, in the file `timestamps`. Timestamps after a restart
+/// are then later even if the clock was set back; otherwise new writes would lose to the ones that they replace. The
+/// file is written periodically and not fsynced, so the timestamps just before a crash may be lost, which matters only
+/// if the clock is set back at the same time. Thread-safe.
 ///
 /// | at | bytes | field     | meaning                                   |
 /// |---:|------:|-----------|-------------------------------------------|

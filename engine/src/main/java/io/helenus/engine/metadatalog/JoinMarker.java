@@ -2,8 +2,8 @@ package io.helenus.engine.metadatalog;
 
 import java.io.IOException;
 
-/// Records that a node has copied its cluster's metadata but has not yet seen itself registered in it. Without this,
-/// a node that stops in between could not be told from one that was removed. Any thread.
+/// Records that a node has copied its cluster's metadata but has not yet seen itself registered in it. Without this, a
+/// node that stops in between could not be distinguished from one that was removed. Any thread.
 public final class JoinMarker {
     private static final String NAME = "joining";
 

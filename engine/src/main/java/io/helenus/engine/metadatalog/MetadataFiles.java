@@ -4,7 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/// The directory that holds metadata files: all that they need of a file system.
+/// The file system operations on the metadata directory.
 public interface MetadataFiles {
     boolean exists(String name);
 

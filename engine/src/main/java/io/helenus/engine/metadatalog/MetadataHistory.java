@@ -21,10 +21,10 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What a metadata log had when it was opened. One thread.
+/// The contents of a metadata log at the time when it was opened. Not thread-safe.
 ///
-/// A log of version 1 has the changes of one node's schema; a later one has what the agreement of its
-/// cluster wrote, which others know how to read.
+/// A version 1 log holds the schema changes of a single node. Later versions hold the cluster's consensus records,
+/// which other packages decode.
 public final class MetadataHistory {
     private final Collection<TableSchema> views;
     private final String file;

@@ -7,11 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// The file `metadata.log`: read as a whole when it is opened, then appended to. One thread at a
-/// time uses it.
+/// The file `metadata.log`, which is read in full when it is opened and then appended to. Used by one thread at a time.
 ///
-/// A record is durable when [#append] returns. If forcing fails, the log takes nothing more: what is on
-/// disk then is not known, and only reading it again can tell.
+/// A record is durable when [#append] returns. After a failed fsync the log rejects further appends, because its state
+/// on disk is unknown until it is read again.
 public final class MetadataLog implements Closeable {
     /// In the directory of metadata.
     public static final String NAME = "metadata.log";

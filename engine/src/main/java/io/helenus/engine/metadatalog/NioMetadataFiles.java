@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 
-/// Files of a directory of the operating system.
+/// A metadata directory on the operating system's file system.
 public final class NioMetadataFiles implements MetadataFiles {
     private final Path directory;
 

@@ -3,9 +3,9 @@ package io.helenus.engine.metadatalog;
 import java.util.List;
 import java.util.UUID;
 
-/// Who a node is for as long as its data lives.
+/// The identity of a node, which lasts as long as its data.
 ///
-/// @param tokens of the ring that it owns, in their order
+/// @param tokens the ring tokens that it owns, in order
 public record NodeIdentity(UUID hostId, String clusterName, List<Long> tokens) {
     public NodeIdentity {
         tokens = tokens.stream().sorted().toList();

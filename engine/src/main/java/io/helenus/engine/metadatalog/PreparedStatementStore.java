@@ -16,9 +16,8 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The texts of prepared statements in `prepared.log`, so that a restarted node still knows them.
-/// Holds the newest ones up to a number and a size; any thread may call it, but none that must not wait for
-/// a write.
+/// Persists the texts of prepared statements in `prepared.log`, so that they survive a restart. Keeps the newest ones,
+/// up to a count and a size limit. Called on any thread that may block on a write.
 public final class PreparedStatementStore implements Closeable {
     static final String NAME = "prepared.log";
 

@@ -5,8 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Header and records of one metadata file, as the package draws them. Looks at bytes in memory,
-/// does no I/O.
+/// The header and records of a metadata file (format: see the package). Works on bytes in memory and does no I/O.
 final class RecordFormat {
     static final int HEADER_BYTES = 20;
     static final int RECORD_HEADER_BYTES = 12;

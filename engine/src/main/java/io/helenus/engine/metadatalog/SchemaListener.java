@@ -4,7 +4,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import java.util.List;
 
-/// Hears of every change of the schema, in order, on the thread that carries it out.
+/// Receives every schema change, in order, on the thread that applies it.
 public interface SchemaListener {
     /// The change is durable and will be seen by everyone next: whoever needs something ready for a
     /// new table prepares it here. Must not fail for reasons that a user can cause.

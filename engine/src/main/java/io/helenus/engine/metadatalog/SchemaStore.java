@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
-/// The schema of a node: what its cluster agreed on, as far as this node has come.
+/// A node's schema: the cluster's agreed schema, up to the last change that this node has applied.
 ///
-/// The current schema is one volatile reference: any thread reads it, keeps what it got, and is
-/// never blocked. What was agreed on is installed one after the other, when it is durable: prepared for
-/// by listeners, made visible, told to listeners.
+/// The current schema is one volatile reference, so any thread can read it without blocking and keep the result. Agreed
+/// changes are installed one at a time, once they are durable: listeners prepare for the change, it is published, and
+/// listeners are notified.
 public final class SchemaStore {
     private final List<SchemaListener> listeners = new CopyOnWriteArrayList<>();
     private volatile Schema schema;

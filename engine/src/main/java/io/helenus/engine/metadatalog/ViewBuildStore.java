@@ -10,10 +10,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
-/// How far this node has got with building materialized views, in the file `view_builds`. Each change writes it anew:
-/// under a temporary name, forced, renamed. What is lost or damaged is built again, which costs time and no rows.
+/// Persists this node's progress in building materialized views, in the file `view_builds`. Each change rewrites the
+/// file: it is written under a temporary name, fsynced and renamed. If the file is lost or corrupt, the views are built
+/// again, which costs time but loses no data.
 ///
-/// One thread.
+/// Not thread-safe.
 public final class ViewBuildStore {
     static final String NAME = "view_builds";
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.metrics;
 
-/// Where histograms count a value: 0 to 8 each by itself, then steps of a fifth, as in Cassandra, whose
-/// tools print their upper ends. Stateless.
+/// The buckets of histograms: one for each value from 0 to 8, then growing by a fifth each, as in Cassandra, whose
+/// tools print their upper bounds. Stateless.
 final class Buckets {
     static final int COUNT = 116;
 

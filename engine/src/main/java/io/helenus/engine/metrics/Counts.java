@@ -3,10 +3,11 @@ package io.helenus.engine.metrics;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import org.jspecify.annotations.Nullable;
 
-/// Histograms of a table that grow by one count at a time. Those of an event loop are changed by it alone,
-/// without a locked instruction; [#SHARED_SLOT] is for all other threads. Any thread reads.
+/// The raw histogram counters of a table. An event loop's counters are updated only by that loop, without atomic
+/// instructions; [#SHARED_SLOT] is for all other threads. Any thread may read.
 ///
-/// Counts are ints that start again at 0 after 2³²: [TableMetrics] looks at their differences, often enough.
+/// The counters are ints that wrap around at 2³². [TableMetrics] reads their differences often enough for that to be
+/// harmless.
 public final class Counts {
     /// The slot of threads that are no event loops.
     public static final int SHARED_SLOT = 0;

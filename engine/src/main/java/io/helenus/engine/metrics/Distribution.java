@@ -1,6 +1,6 @@
 package io.helenus.engine.metrics;
 
-/// How values of the last minutes are distributed. Immutable.
+/// The distribution of the values of the last few minutes. Immutable.
 public final class Distribution {
     /// Of nothing.
     static final Distribution NONE = new Distribution(0, new double[Buckets.COUNT], 1);

@@ -3,7 +3,8 @@ package io.helenus.engine.metrics;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/// Keeps what is often said from filling a log: so many lines at once, and as many a minute. Any thread.
+/// Rate-limits a frequent log message with a token bucket: a number of lines per minute, and bursts of the same size.
+/// Thread-safe.
 public final class LineBudget {
     private static final double MINUTE_NANOS = TimeUnit.MINUTES.toNanos(1);
 

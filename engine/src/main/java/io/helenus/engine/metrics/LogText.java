@@ -1,6 +1,6 @@
 package io.helenus.engine.metrics;
 
-/// Texts of clients as they may stand in a log. Stateless.
+/// Prepares client-supplied text for inclusion in a log. Stateless.
 public final class LogText {
     private LogText() {}
 

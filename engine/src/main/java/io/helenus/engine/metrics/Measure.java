@@ -1,6 +1,6 @@
 package io.helenus.engine.metrics;
 
-/// What is counted of each table.
+/// The quantities that are measured for each table.
 public enum Measure {
     /// Reads of partitions that are given by their keys: from when the node began to execute them, without
     /// the time that they had to wait for a thread.

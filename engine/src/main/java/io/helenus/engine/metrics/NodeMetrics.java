@@ -7,7 +7,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// What is done to all tables of a node, those included that are gone. Any thread.
+/// The combined metrics of all tables of a node, including dropped ones. Thread-safe.
 public final class NodeMetrics {
     private final Supplier<Stream<TableMetrics>> tables;
     private final LongSupplier nanoTime;

@@ -8,8 +8,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// The greatest of many, in bounded memory: who is not among them when there is no room takes the place of the
-/// least (the space-saving algorithm). One thread at a time.
+/// Tracks the top keys of a stream in bounded memory, with the space-saving algorithm: when it is full, a new key
+/// replaces the one with the lowest value. Used by one thread at a time.
 final class Ranking<K> {
     /// @param error by which the value may be too great
     record Entry<K>(K key, long value, long error) {}

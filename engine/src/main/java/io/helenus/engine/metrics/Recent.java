@@ -2,8 +2,8 @@ package io.helenus.engine.metrics;
 
 import java.util.concurrent.TimeUnit;
 
-/// A histogram of the last minutes: what was counted loses weight with time, a half in 42 seconds; a single
-/// value is forgotten after five minutes. Guarded by its owner.
+/// A decaying histogram of the last few minutes. Samples lose weight with a half-life of 42 seconds, and a single value
+/// is forgotten after five minutes. Guarded by its owner.
 final class Recent {
     static final double LIFETIME_SECONDS = 60;
     private static final double NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -11,8 +11,8 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Writes statements that took too long to the node's log: the same text once for all its executions since
-/// the last time, the slowest first, and no more than [#LINES_PER_MINUTE]. It also keeps the latest [#RECENT_MAX]
+/// The slow query log. Writes each distinct slow statement to the node's log once for all its executions since the last
+/// report, slowest first, and at most [#LINES_PER_MINUTE] lines per minute. It also keeps the latest [#RECENT_MAX]
 /// distinct statements for the console. Any thread.
 public final class SlowQueries {
     private static final Logger LOG = LoggerFactory.getLogger(SlowQueries.class);
@@ -142,7 +142,7 @@ public final class SlowQueries {
         }
         long more = takeOthers();
         if (more > 0) {
-            LOG.info("Slow: {} more statements, each of them different", more);
+            LOG.info("Slow: {} more distinct statements", more);
         }
     }
 

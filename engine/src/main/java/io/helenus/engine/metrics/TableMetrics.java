@@ -3,10 +3,10 @@ package io.helenus.engine.metrics;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Counts what is done to a table. Event loops have a slot each, numbered from 1 in the whole node; other
-/// threads share [Counts#SHARED_SLOT]. Any thread merges and asks.
+/// The metrics of one table. Each event loop has its own slot, numbered from 1 across the node; other threads share
+/// [Counts#SHARED_SLOT]. Any thread may merge and read them.
 ///
-/// A table that is read and written by a loop takes 2 KiB for that, one that nobody uses nothing.
+/// A table takes 2 KiB for each loop that reads and writes it, and an unused table takes nothing.
 public final class TableMetrics {
     private volatile @Nullable Counts[] slots = new Counts[0]; // replaced under the lock
 

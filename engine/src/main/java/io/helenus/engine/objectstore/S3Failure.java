@@ -64,7 +64,7 @@ final class S3Failure extends IOException {
             throw new S3Failure(
                     response.statusCode(),
                     "",
-                    "the response is no " + root + "; is this an S3 endpoint?");
+                    "the response is not of type " + root + "; is this an S3 endpoint?");
         }
         return document;
     }

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A user-defined aggregate: functions of its keyspace that make one value of many rows.
+/// A user-defined aggregate, which uses functions of its keyspace to reduce many rows to one value.
 ///
-/// @param stateFunction takes the state and the arguments of a row, and makes the next state
-/// @param finalFunction makes the result of the last state, which is the result itself if there is none
-/// @param initialState null, or bytes on the wire
+/// @param stateFunction computes the next state from the state and the arguments of a row
+/// @param finalFunction computes the result from the last state; without one, the last state is the result
+/// @param initialState null, or a value in the native protocol encoding
 public record AggregateSchema(
         String keyspace,
         String name,

@@ -2,7 +2,7 @@ package io.helenus.engine.schema;
 
 import java.util.Locale;
 
-/// What a column is to its table, in the order in which a table lists its columns.
+/// The role of a column in its table. The constants are in the order in which a table lists its columns.
 public enum ColumnKind {
     PARTITION_KEY,
     CLUSTERING,

@@ -3,15 +3,15 @@ package io.helenus.engine.schema;
 import io.helenus.engine.types.NativeType;
 import java.util.Locale;
 
-/// What `WITH COMPACT STORAGE` makes of a table, as in Apache Cassandra: it has columns that statements do not see
-/// before the table is altered to `DROP COMPACT STORAGE`, and its rows are there only as long as a value of them is.
+/// The effect of `WITH COMPACT STORAGE` on a table, as in Apache Cassandra. The table has columns that are hidden from
+/// statements until `DROP COMPACT STORAGE`, and a row is live only while it has a live value.
 ///
 /// | form   | of tables                  | named columns  | columns that are not seen                         |
 /// |--------|----------------------------|----------------|---------------------------------------------------|
 /// | STATIC | without clustering columns | are static     | a clustering column and a regular one             |
 /// | DENSE  | with clustering columns    | one at most    | a regular one without values if there is no other |
 ///
-/// Rows of DENSE tables may do without the last clustering columns.
+/// Rows of DENSE tables may omit trailing clustering columns.
 public enum CompactStorage {
     NONE,
     STATIC,

@@ -2,12 +2,12 @@ package io.helenus.engine.schema;
 
 import io.helenus.engine.types.CqlType;
 
-/// What remains of a column that was dropped: enough to refuse its name to a column of a type that
-/// could not follow it, and for `system_schema.dropped_columns`. It stays when the column is added again.
+/// The record of a dropped column. It is used to reject re-adding the name with an incompatible type, and for
+/// `system_schema.dropped_columns`. It is kept when the column is added again.
 ///
-/// @param id of the last column of that name, which the next one gets again
-/// @param type with user types spelled out as tuples, so that it outlives their definitions
-/// @param droppedMicros cells that are not newer are gone
+/// @param id the id of the last column of that name, which a re-added column reuses
+/// @param type with user types expanded to tuples, so that it outlives their definitions
+/// @param droppedMicros cells with this timestamp or an older one are dropped
 public record DroppedColumn(
         int id, String name, ColumnKind kind, CqlType type, long droppedMicros) {
     /// Whether a column of that name would have what was written after the drop. Counters never return.

@@ -7,7 +7,7 @@ import io.helenus.sstable.file.ZstdLibrary;
 import java.io.IOException;
 import org.slf4j.LoggerFactory;
 
-/// How a table wants its SSTables to be written. Stateless.
+/// Derives the SSTable options from a table's options. Stateless.
 public final class FileOptions {
     private FileOptions() {}
 

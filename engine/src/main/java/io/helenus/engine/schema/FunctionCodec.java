@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Functions and aggregates as bytes: [SchemaCodec] has the table of them.
+/// Encodes and decodes functions and aggregates. [SchemaCodec] documents the format.
 final class FunctionCodec {
     private FunctionCodec() {}
 

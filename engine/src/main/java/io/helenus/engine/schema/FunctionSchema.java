@@ -5,11 +5,11 @@ import io.helenus.engine.types.UserType;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// A user-defined function. Types are not frozen but for what is inside of them: arguments and results have no
-/// cells, and a column fits whether its own type is frozen or not.
+/// A user-defined function. Its argument and return types are not frozen at the top level, only inside: arguments and
+/// results have no cells, so a column matches whether or not its own type is frozen.
 ///
-/// @param calledOnNullInput otherwise the result is null if an argument is
-/// @param body Java, without the head of its method
+/// @param calledOnNullInput if false, a null argument makes the result null
+/// @param body the Java method body, without the signature
 public record FunctionSchema(
         String keyspace,
         String name,

@@ -3,8 +3,8 @@ package io.helenus.engine.schema;
 import io.helenus.engine.types.CqlType;
 import java.util.List;
 
-/// What a function or an aggregate is told from others of its keyspace by. Types are compared by their names, as
-/// `system_schema` shows them: a user type is the same one whatever fields it gets.
+/// Identifies a function or an aggregate within its keyspace. Types are compared by their names, as `system_schema`
+/// shows them, so a user type stays the same when fields are added.
 public record FunctionSignature(String name, List<String> argumentTypes)
         implements Comparable<FunctionSignature> {
     public FunctionSignature {

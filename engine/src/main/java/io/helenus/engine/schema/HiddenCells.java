@@ -2,20 +2,16 @@ package io.helenus.engine.schema;
 
 import io.helenus.sstable.model.RowReader;
 
-/// Cells that rows of a materialized view have beside those of its columns. They have the number of the base
-/// table's column and [#FIRST], so no column of a view has theirs, and no client sees them.
+/// The hidden cells that the rows of a materialized view have in addition to their columns. Their ids combine the id of
+/// the base table's column with [#FIRST], so they never collide with a column of the view. Clients do not see them.
 ///
-/// | view                                  | column of the base table          | cell                               |
-/// |---------------------------------------|-----------------------------------|------------------------------------|
-/// | of the base table's key columns alone | one that the view does not select | the same without its value: by     |
-/// |                                       |                                   | that, too, the row is there        |
-/// | with another column in its key        | that column                       | the same with [#HERE] for the      |
-/// |                                       |                                   | value that stands in the key; less |
-/// |                                       |                                   | or greater as the one that has     |
-/// |                                       |                                   | replaced it                        |
+/// - If the view's key has only the base table's key columns, there is a hidden cell for each base column that the view
+///   does not select. It is the base cell without its value, and it also keeps the row alive.
+/// - If the view's key has another column, the hidden cell is that column's cell. Its value is [#HERE] for the value in
+///   the key, and is lower or higher according to a value that has replaced it.
 ///
-/// @param deciding number of the cell by which alone a row is there, or [#NONE]
-/// @param hasElements whether some of them have an element each
+/// @param deciding id of the cell that alone determines whether a row is live, or [#NONE]
+/// @param hasElements whether some of the hidden cells belong to multi-cell columns
 public record HiddenCells(int deciding, boolean hasElements) {
     public static final int NONE = RowReader.ALL;
 

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /// An index of a table, as `system_schema.indexes` shows it.
 ///
-/// @param id number of the index in its table, never used for another one: its files are named by it
+/// @param id number of the index in its table, never reused, because it names the index's files
 /// @param target what is indexed, as in CQL: a column, or `keys(column)` and the like
 /// @param options as they were given, the class of a custom index among them
 public record IndexSchema(

@@ -5,9 +5,9 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What an index is made on.
+/// The target of an index.
 ///
-/// @param column its name
+/// @param column the name of the indexed column
 public record IndexTarget(String column, Part part) {
     /// What of the column's value.
     public enum Part {

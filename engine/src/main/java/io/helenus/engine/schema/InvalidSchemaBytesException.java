@@ -1,6 +1,6 @@
 package io.helenus.engine.schema;
 
-/// Bytes that should be a transformation or a schema are none, or come from a newer release.
+/// An encoded schema or transformation is malformed, or was written by a newer release.
 public final class InvalidSchemaBytesException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -16,10 +16,9 @@ import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// A keyspace: how it is replicated, and what is in it. Immutable, compared by value.
+/// A keyspace: its replication settings and its contents. Immutable, compared by value.
 ///
-/// All references between its user types, and from its tables to its types, are to the types that
-/// are in it: [#withType] replaces them everywhere.
+/// Its tables and user types always refer to the keyspace's current user types: [#withType] replaces a type everywhere.
 public final class KeyspaceSchema {
     private final String name;
     private final ReplicationParams replication;

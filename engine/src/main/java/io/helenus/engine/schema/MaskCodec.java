@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The masks of columns as bytes: [SchemaCodec] has the table of them.
+/// Encodes and decodes column masks. [SchemaCodec] documents the format.
 final class MaskCodec {
     private MaskCodec() {}
 

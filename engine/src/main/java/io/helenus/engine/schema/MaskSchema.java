@@ -10,9 +10,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What is shown instead of a column's values: `MASKED WITH`. The value itself is the function's first argument.
+/// The mask of a column (`MASKED WITH`): a function whose result is returned instead of the column's value. The value
+/// is the function's first argument.
 ///
-/// @param keyspace of the function; `system` has those that are built in
+/// @param keyspace of the function; `system` for built-in functions
 /// @param arguments all but the first
 public record MaskSchema(String keyspace, String function, List<Argument> arguments) {
     public MaskSchema {

@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// How often and where the rows of a keyspace are stored. Immutable, compared by value.
+/// The replication strategy and replication factors of a keyspace. Immutable, compared by value.
 public final class ReplicationParams {
     /// Cassandra's replication strategies, by the names of their classes.
     public enum Strategy {

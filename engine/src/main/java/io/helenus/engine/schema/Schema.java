@@ -11,11 +11,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// All keyspaces at one epoch. Immutable: a request takes the current one and keeps it to its end.
+/// All keyspaces at one epoch. Immutable: a request takes the current schema and uses it throughout.
 ///
-/// Each transformation makes the next epoch. The version, which clients compare to see whether
-/// nodes agree, is derived from the version before and the bytes of the transformation: two nodes
-/// have the same one exactly if they applied the same transformations in the same order.
+/// Each transformation produces the next epoch. The version, which clients compare to check schema agreement, is
+/// derived from the previous version and the bytes of the transformation. Two nodes therefore have the same version
+/// exactly if they applied the same transformations in the same order.
 public final class Schema {
     private final long epoch;
     private final UUID version;

@@ -7,10 +7,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What clients are told about a change of the schema: as the result of the statement, and as an
-/// event to those that registered.
+/// A schema change as reported to clients: as the result of the statement, and as an event to registered connections.
 ///
-/// @param name of what is in the keyspace, empty if it is the keyspace itself
+/// @param name of the changed object in the keyspace; empty if the keyspace itself changed
 /// @param argumentTypes of a function or aggregate
 public record SchemaChange(
         Kind kind, Target target, String keyspace, String name, List<String> argumentTypes) {

@@ -29,9 +29,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 
-/// Transformations as bytes, and the format of whole schemas ([WholeSchemaCodec]): what the metadata
-/// log stores and nodes exchange. Types and options are written as text, names as UTF-8, so that a
-/// record explains itself. Integers are big-endian; `string` is an i32 length and UTF-8; `list` is an i32 count and items.
+/// Encodes transformations, and defines the format of whole schemas ([WholeSchemaCodec]). The metadata log stores these
+/// bytes, and nodes exchange them. Types and options are written as text, names as UTF-8, so that a record is
+/// self-describing. Integers are big-endian; `string` is an i32 length and UTF-8; `list` is an i32 count and items.
 ///
 /// | part           | fields                                                                   |
 /// |----------------|--------------------------------------------------------------------------|
@@ -95,11 +95,10 @@ import java.util.UUID;
 /// | mask           | u8 is there · string keyspace · string function ·                        |
 /// |                | list of (string type · u8 is not null · i32 length · so many bytes)      |
 ///
-/// Additions say what tables and keyspaces have beyond the first format; one without any needs none. Where there are
-/// none the first format is written: nodes that are a release apart understand each other as long as they can,
-/// and the version of a schema, a hash over its transformations, stays what it was. Tags from 128 on may be
-/// passed over by who does not know them. A tag below, a kind, an option or a type that is unknown is refused:
-/// a newer release wrote it.
+/// Additions hold the properties of tables and keyspaces that the first format cannot express. If there are none, the
+/// first format is written, so that nodes of adjacent releases stay compatible for as long as possible and the schema
+/// version, a hash over the transformations, is unchanged. A reader may skip unknown tags from 128 on. An unknown lower
+/// tag, kind, option or type is rejected, because a newer release wrote it.
 public final class SchemaCodec {
     private static final int FORMAT_1 = 1;
     private static final int FORMAT = 2;

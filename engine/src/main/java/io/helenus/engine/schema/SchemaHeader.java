@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What an SSTable says about its table, so that the file explains itself. Big-endian; a string is a
+/// The description of its table that an SSTable stores, which makes the file self-describing. Big-endian; a string is a
 /// u16 length and UTF-8.
 ///
 /// | field    | type    | meaning                                                              |
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A table with siblings lists its hidden clustering columns last, so tools decode its keys like any others.
 ///
-/// What may follow the columns is passed over, so a later release can say more without a new version.
+/// Readers ignore any bytes after the columns, so a later release can add fields without a new version.
 public final class SchemaHeader {
     private static final int VERSION = 1;
 
@@ -162,7 +162,8 @@ public final class SchemaHeader {
                         file,
                         table,
                         column,
-                        "here it is %s %s".formatted(here.kind(), here.type().cqlName()));
+                        "but in this table it is %s %s"
+                                .formatted(here.kind(), here.type().cqlName()));
             }
         }
         int expected = table.partitionKey().size() + storedClustering(table).size();
@@ -187,7 +188,7 @@ public final class SchemaHeader {
                 || here.descending() != column.descending()
                 || !here.type().cqlName().equals(column.type())) {
             throw new IllegalArgumentException(
-                    "its primary key is another one: %s %s%s, in %s %s"
+                    "its primary key is different: %s %s%s, in %s %s"
                             .formatted(
                                     column.name(),
                                     column.type(),
@@ -206,7 +207,7 @@ public final class SchemaHeader {
         ColumnSchema named = table.column(column.name());
         return named == null
                 ? "which %s does not have".formatted(table)
-                : "which has number %d here, as the table was made in another way; 'helenus bulk load' takes the file"
+                : "which has number %d here, because the table was created differently; use 'helenus bulk load'"
                         .formatted(named.id());
     }
 
@@ -257,7 +258,7 @@ public final class SchemaHeader {
             return new Content(id, keyspace, table, columns);
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw new InvalidSchemaBytesException(
-                    "Schema header of %d bytes is cut short or damaged".formatted(header.length));
+                    "Schema header of %d bytes is truncated or damaged".formatted(header.length));
         }
     }
 

@@ -17,8 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the parts of which [SchemaCodec] has the table. Types are looked up in the keyspace that
-/// was entered last.
+/// Decodes the parts of the [SchemaCodec] format. Types are resolved in the keyspace that was entered last.
 final class SchemaInput {
     private final ByteBuffer in;
     private String keyspace = "";
@@ -46,7 +45,7 @@ final class SchemaInput {
     private ByteBuffer take(int bytes) {
         if (bytes < 0 || bytes > in.remaining()) {
             throw new InvalidSchemaBytesException(
-                    "%d bytes wanted, %d left".formatted(bytes, in.remaining()));
+                    "%d bytes needed, %d left".formatted(bytes, in.remaining()));
         }
         ByteBuffer part = in.slice(in.position(), bytes);
         in.position(in.position() + bytes);
@@ -87,7 +86,7 @@ final class SchemaInput {
     boolean bool() {
         int value = u8();
         if (value > 1) {
-            throw new InvalidSchemaBytesException(value + " where 0 or 1 was wanted");
+            throw new InvalidSchemaBytesException(value + " where 0 or 1 was expected");
         }
         return value == 1;
     }

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/// Rules of names: what is a valid one, which keyspaces are ours, how names sort.
+/// The rules for schema names: which are valid, which keyspaces are system keyspaces, and how names sort.
 public final class SchemaNames {
     public static final int KEYSPACE_CHARACTERS_MAX = 48;
     public static final int TABLE_CHARACTERS_MAX = 222;

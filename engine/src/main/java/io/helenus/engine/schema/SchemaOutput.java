@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-/// Writes the parts of which [SchemaCodec] has the table.
+/// Encodes the parts of the [SchemaCodec] format.
 final class SchemaOutput {
     private final ByteWriter out;
 

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// One change of the schema, in resolved terms: it holds the ids, types and options that result,
-/// so that applying it to the schema of the epoch before needs no clock, no cluster and no rules,
-/// and gives the same result on every node and after every restart.
+/// One fully resolved schema change. It holds the resulting ids, types and options, so applying it to the schema of the
+/// previous epoch needs no clock, cluster state or validation, and gives the same result on every node and after every
+/// restart.
 ///
-/// Applying one to a schema that it was not made for is a bug and fails.
+/// Applying it to any other schema is a bug, and fails.
 public sealed interface SchemaTransformation
         permits SchemaTransformation.CreateKeyspace,
                 SchemaTransformation.AlterKeyspace,

@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
-/// What tables and keyspaces have beyond the first format of [SchemaCodec], which has the table of it. One thread.
+/// Encodes and decodes the *additions* of the [SchemaCodec] format: the properties of tables and keyspaces that its
+/// first version cannot express. Not thread-safe.
 final class TableAdditions {
     private static final int INDEXES = 1;
     private static final int FUNCTIONS = 2;

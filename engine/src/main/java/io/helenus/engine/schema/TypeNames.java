@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// Types as written in a statement → types, by Cassandra's rules of nesting and freezing.
+/// Resolves the type names of a statement to types, with Cassandra's rules for nesting and freezing.
 public final class TypeNames {
     private final KeyspaceSchema keyspace;
     private final TypeLimits limits = new TypeLimits();

@@ -5,14 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// One condition of a materialized view's WHERE clause. But for [Operator#IS_NOT_NULL] it is about columns of
-/// the base table's primary key, so that a base row is in the view for ever or never.
+/// One condition of a materialized view's WHERE clause. Except for [Operator#IS_NOT_NULL], it restricts primary key
+/// columns of the base table, so a base row either always or never matches it.
 ///
-/// @param columns ids in the base table: one, or several of its clustering columns that are compared together
-/// @param isTuple whether the columns stand in parentheses: `(a, b) > (1, 2)`
-/// @param values what is compared with, each having a value per column, none of them null. Without any, no
-///     row is in the view; only `IN` may have several
-/// @param valueText the right side as the statement has it, empty if there is none
+/// @param columns ids in the base table: one column, or several clustering columns that are compared together
+/// @param isTuple whether the columns are in parentheses: `(a, b) > (1, 2)`
+/// @param values the operands, each with one non-null value per column. Only `IN` may have several; with none, no row
+///     is in the view
+/// @param valueText the right-hand side as written in the statement, empty if there is none
 public record ViewCondition(
         List<Integer> columns,
         boolean isTuple,

@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which rows of the base table a materialized view may have, by their primary key alone: what its WHERE
-/// clause says of that never changes for a row. Immutable, any thread.
+/// Decides by primary key alone which base rows a materialized view may contain. For a given row, the result of these
+/// WHERE conditions never changes. Immutable and thread-safe.
 ///
-/// That the one more column of the view's key has a value is not asked here.
+/// It does not check that the additional column of the view's key has a value.
 public final class ViewFilter {
     /// The primary key of a base row.
     @FunctionalInterface

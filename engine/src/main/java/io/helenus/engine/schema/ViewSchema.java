@@ -4,15 +4,16 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/// What makes a table a materialized view: whose rows it has, and which of them.
+/// The definition of a materialized view: its base table, and which rows it contains.
 ///
-/// A column of a view has the id that it has in the base table, so that cells are the same bytes in both.
-/// All columns of the base table's primary key are in the view's, and at most one other.
+/// A view's column has the same id as in the base table, so that cells have the same bytes in both. The view's primary
+/// key has all primary key columns of the base table, and at most one other.
 ///
 /// @param baseId of the base table, which is in the same keyspace
-/// @param baseName of the base table: tables keep their names
-/// @param includesAllColumns whether it was made with `SELECT *`, and gets the columns that the base table gets
-/// @param conditions all of them hold for the rows that are in the view
+/// @param baseName of the base table, which cannot be renamed
+/// @param includesAllColumns whether it was created with `SELECT *`, and so gets the columns that are added to the base
+///     table
+/// @param conditions all of them hold for the rows in the view
 public record ViewSchema(
         UUID baseId, String baseName, boolean includesAllColumns, List<ViewCondition> conditions) {
     public ViewSchema {

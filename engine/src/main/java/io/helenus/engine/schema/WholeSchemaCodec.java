@@ -8,8 +8,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
-/// Whole schemas as bytes, in the format of [SchemaCodec], as far as they are not code: without the
-/// keyspaces that each release brings along. Immutable.
+/// Encodes and decodes whole schemas in the format of [SchemaCodec]. It omits the built-in keyspaces, which each
+/// release defines in code. Immutable.
 public final class WholeSchemaCodec {
     /// A keyspace of ours as every schema has it at first, most of them for ever, and its bytes: it is
     /// neither written nor read again each time.

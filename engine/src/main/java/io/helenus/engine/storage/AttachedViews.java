@@ -8,8 +8,8 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Tables whose rows follow from those of another one: its materialized views. Storage keeps them with that table, so
-/// that who writes to it finds at once whether there are any. Any thread.
+/// The tables whose rows are derived from another table: its materialized views. Storage keeps them with the base
+/// table, so that a writer can check cheaply whether there are any. Thread-safe.
 public interface AttachedViews {
     /// Size of the view updates after which [Changes#next] ends a part.
     int PART_BYTES_MAX = 4 << 20;

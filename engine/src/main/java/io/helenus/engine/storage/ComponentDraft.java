@@ -8,8 +8,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.zip.CRC32C;
 
-/// A component of an SSTable that is being written under a temporary name. One thread. Closed without
-/// [#finish], it leaves nothing behind.
+/// An SSTable component that is being written under a temporary name. Closing it without [#finish] deletes it. Not
+/// thread-safe.
 public final class ComponentDraft implements AutoCloseable {
     private final StorageFiles files;
     private final String kind;

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an operator does about damaged files of a table. Any thread that may do I/O.
+/// The operator's actions on the corrupt SSTables of a table. Called on any thread that may do I/O.
 final class DamagedFiles {
     private final TableStore table;
     private final StorageFiles files;
@@ -31,7 +31,7 @@ final class DamagedFiles {
     @Nullable String recheck(SSTable sstable) throws IOException {
         if (!table.reserve(List.of(sstable))) {
             throw new IllegalArgumentException(
-                    sstable + " is not in the table, or being compacted at the moment");
+                    sstable + " is not in the table, or is being compacted");
         }
         try {
             SSTable fresh = table.openSSTable(sstable.file());

@@ -3,16 +3,16 @@ package io.helenus.engine.storage;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// Gives new SSTables numbers that no other table's or node's files have, so that a file may be copied to
-/// any directory without replacing another. They grow with time, and so within each table. Any thread.
+/// Allocates SSTable generations that are unique across tables and nodes, so that a file can be copied to any directory
+/// without replacing another. Generations increase with time, and therefore within each table. Thread-safe.
 ///
 /// | bits | what                                                                                    |
 /// |-----:|-----------------------------------------------------------------------------------------|
 /// |   37 | units of 32 ms since 2025-01-01, or later if more than one number was taken in one      |
 /// |   16 | random, as other nodes take numbers at the same time                                    |
 ///
-/// Together they stay exact in the numbers of JSON. A clock that has not been set gives 1, 2, 3, …, as all
-/// clocks did in the first release.
+/// The sum of the bits is small enough for a JSON number to hold a generation exactly. If the clock has not been set,
+/// the generations are 1, 2, 3, …, as they always were in the first release.
 final class Generations {
     private static final long BEGIN_MILLIS = 1_735_689_600_000L;
     private static final int UNIT_BITS = 5;

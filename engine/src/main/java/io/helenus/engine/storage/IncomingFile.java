@@ -8,10 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.CRC32C;
 
-/// An SSTable that comes from elsewhere, byte by byte. It lies in the table's directory under a
-/// temporary name, which a restart deletes, until all of it is there and was found sound. As long as it
-/// is open, the table purges no deletions: they may be of what is in it. One thread at a time; closed
-/// without [#finish], it leaves nothing behind.
+/// An SSTable that is being received as a byte stream. It is kept in the table's directory under a temporary name,
+/// which a restart deletes, until it is complete and verified. While it is open the table purges no tombstones, because
+/// they may shadow its data. Closing it without [#finish] deletes it. Used by one thread at a time.
 public final class IncomingFile implements AutoCloseable {
     private final TableStore table;
     private final StorageFiles files;

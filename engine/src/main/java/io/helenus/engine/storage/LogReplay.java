@@ -16,18 +16,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Applies what the commit log holds to memtables, with several threads.
+/// Replays the commit log into memtables, using several threads.
 ///
-/// One thread, the one that replays, reads the log from its beginning to its end, decides what is still
-/// needed, and copies that into the batch of a *lane*. Each lane has a token range of its own, whole
-/// stripes of the memtables, and a full batch is applied by one task of the executor: so lanes never
-/// meet in a stripe, while the log is read in one go and damage is found where it would be found
-/// without them. In which order mutations of different lanes are applied has no meaning, as their
+/// The replaying thread reads the log from start to end, decides which mutations are still needed, and copies them into
+/// the batch of a *lane*. Each lane has its own token range, made of whole memtable stripes, and one executor task
+/// applies each full batch. Lanes therefore never contend for a stripe, while the log is read in one pass and
+/// corruption is detected as in a sequential replay. The order of mutations in different lanes does not matter, because
 /// timestamps decide.
 ///
-/// A flush needs a position up to which all is applied. So whenever memory runs short the replaying
-/// thread lets all lanes finish ([#drain]), and then switches memtables; nobody else does. The executor
-/// writes what was switched away while the lanes go on, but before the next switch it has to be done.
+/// A flush needs a position up to which all mutations are applied. When memory runs short, the replaying thread
+/// therefore waits for all lanes ([#drain]) and then switches memtables; no other thread switches them. The executor
+/// flushes the old memtables while the lanes continue, and must finish before the next switch.
 final class LogReplay {
     private static final int BATCH_BYTES_MIN = 4 << 10;
     private static final int BATCH_BYTES_MAX = 256 << 10;

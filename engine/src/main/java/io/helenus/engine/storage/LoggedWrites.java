@@ -12,7 +12,8 @@ import io.helenus.engine.storage.mutation.WriteCallback;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Takes writes: each enters the write groups of its tables, goes to the commit log, and then to the memtables. Any thread.
+/// The write path: each write enters the write groups of its tables, is appended to the commit log, and is then applied
+/// to the memtables. Thread-safe.
 ///
 /// Every mutation passes through here, so this is the one place that discards those of an ended incarnation.
 final class LoggedWrites {

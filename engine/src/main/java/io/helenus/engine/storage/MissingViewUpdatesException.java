@@ -1,6 +1,7 @@
 package io.helenus.engine.storage;
 
-/// A write lacks what follows from it in other tables, perhaps because these are new. Nothing was written.
+/// A write lacks the updates of its table's materialized views, possibly because the views are new. Nothing was
+/// written.
 public final class MissingViewUpdatesException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

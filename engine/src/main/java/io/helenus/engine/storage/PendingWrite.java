@@ -5,8 +5,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// A batch on its way into its memtables. Its parts count down, wherever each is applied; the last one tells the
-/// caller.
+/// A batch that is being applied to its memtables. Each part counts down on the thread that applies it, and the last
+/// one notifies the caller.
 final class PendingWrite implements WriteCallback {
     private final WriteBatch batch;
     private final WriteCallback callback;

@@ -17,9 +17,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What one thread reads with: cursors, scratch and pins, kept from one read to the next so that reads
-/// allocate nothing. Each event loop and each reader thread has its own; only that thread uses it and
-/// the [ReadView]s that it opens.
+/// One thread's cursors, scratch buffers and pins, reused between reads so that reads allocate nothing. Each event loop
+/// and each reader thread has its own. Only that thread uses it and the [ReadView]s that it opens.
 public final class ReadContext implements AutoCloseable {
     /// A table may have hundreds of files, and each cursor of a scan holds on to its buffers.
     private static final int SSTABLE_CURSORS_KEPT = 16;

@@ -38,10 +38,10 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A table as it is now, pinned: what this sees stays the same set of memtables and files until it is
-/// closed, and none of them is freed before. Rows that are written to the active memtable meanwhile may
-/// be seen; but cursors over parts of one partition, opened one after the other, see it as it was for the
-/// first of them. From [TableStore#read]; belongs to the thread of its [ReadContext], and is pooled there.
+/// A pinned view of a table for reading. Its set of memtables and SSTables stays the same, and none of them is freed,
+/// until it is closed. Concurrent writes to the active memtable may be visible, but cursors that are opened in sequence
+/// over parts of one partition all see the partition as the first one did. Obtained from [TableStore#read]; confined to
+/// the thread of its [ReadContext], which pools it.
 public final class ReadView implements AutoCloseable {
     private static final int[] UNKNOWN = {};
 

@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// One SSTable of a table, as Views hold it. Each View counts; when the last one is freed the file is
-/// closed, and deleted if it has been removed from the table. Any thread reads it.
+/// One SSTable of a table, reference-counted by the Views that hold it. When the last View is freed the file is closed,
+/// and deleted if it has been removed from the table. Any thread may read it.
 public final class SSTable {
     private final TableStore table;
     private final Path path;

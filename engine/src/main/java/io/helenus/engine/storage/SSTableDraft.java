@@ -13,8 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An SSTable that is being written under a temporary name. One thread. Closed without
-/// [#finish], it leaves nothing behind.
+/// An SSTable that is being written under a temporary name. Closing it without [#finish] deletes it. Not thread-safe.
 public final class SSTableDraft implements AutoCloseable {
     public static final String TEMPORARY_ENDING = ".tmp";
 

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/// A snapshot of one table, as it was found on disk. The table may be gone.
+/// A snapshot of one table, as found on disk. The table may have been dropped.
 ///
-/// @param directory that holds it
-/// @param createdAt null if it does not say: it was not finished
+/// @param directory the snapshot's directory
+/// @param createdAt null if it is not recorded, because the snapshot is incomplete
 /// @param expiresAt null for never
-/// @param bytes of all its files
-/// @param ownBytes of those that are not the table's as well
+/// @param bytes total size of its files
+/// @param ownBytes size of the files that it does not share with the table
 public record Snapshot(
         String tag,
         String keyspace,

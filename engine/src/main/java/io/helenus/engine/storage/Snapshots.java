@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// All snapshots of a node, those of dropped tables included: what is on disk, asked for each time.
-/// Any thread that may do I/O; making and deleting take turns.
+/// All snapshots of a node, including those of dropped tables. They are read from disk on each call. Called on any
+/// thread that may do I/O; creation and deletion are serialized.
 public final class Snapshots {
     private static final Pattern TABLE_DIRECTORY = Pattern.compile("(.+)-[0-9a-f]{32}");
 

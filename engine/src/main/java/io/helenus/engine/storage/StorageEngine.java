@@ -38,20 +38,20 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// A node's storage: its tables, the commit log that they share, one memory budget for all memtables.
+/// A node's storage engine: its tables, their shared commit log, and one memory budget for all memtables.
 ///
-/// Starting: make it, [#openTable] each table of the schema, open the commit log with
-/// [#highestFlushedPosition] and [#logListener], then [#start], which replays. After that any thread
-/// writes and reads; tables may come and go.
+/// To start it, construct it, call [#openTable] for each table of the schema, open the commit log with
+/// [#highestFlushedPosition] and [#logListener], and call [#start], which replays the log. After that any thread may
+/// write and read, and tables may be added and removed.
 ///
-/// **A write** enters the table's write group, is appended to the commit log, applied to the memtable
-/// and leaves the group. In log mode `periodic` all of that happens within the call, without allocating
-/// more than what stays, unless another thread is writing to the same stripe. In modes `group` and
-/// `batch` it is applied by the log's sync agent after the force.
+/// **A write** enters the table's write group, is appended to the commit log, is applied to the memtable and leaves the
+/// group. In sync mode `periodic` all of this happens within the call and produces no garbage, unless another thread is
+/// writing to the same stripe. In modes `group` and `batch` the log's sync agent applies the write after the fsync.
 ///
-/// **Flushes** run on the environment's executor: when memtables use half of their memory the largest is
-/// flushed, when the log is over its limit those that hold its oldest segments, and by [#tick] those
-/// whose period has passed. When all of the memory is used, [#mayWrite] says no until a flush is done.
+/// **Flushes** run on the environment's executor. The largest memtable is flushed when memtables use half of their
+/// budget. When the commit log exceeds its limit, the memtables that hold its oldest segments are flushed. [#tick]
+/// flushes those whose flush period has elapsed. When the budget is exhausted, [#mayWrite] returns false until a flush
+/// completes.
 public final class StorageEngine implements AutoCloseable {
     /// Restores damaged data from other replicas. Called on any thread; must not block.
     public interface Healer {

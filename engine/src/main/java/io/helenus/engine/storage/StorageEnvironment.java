@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
-/// All that may differ between two runs of a node's storage.
+/// The injected dependencies of a node's storage.
 ///
 /// @param nanoClock monotonic nanoseconds
 /// @param wallMicros microseconds since 1970

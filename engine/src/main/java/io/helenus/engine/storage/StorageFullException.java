@@ -1,6 +1,6 @@
 package io.helenus.engine.storage;
 
-/// The memory for writes is used up, and flushing does not free it because it fails: nothing was written.
+/// Memtable memory is exhausted and cannot be freed, because flushes are failing. Nothing was written.
 public final class StorageFullException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

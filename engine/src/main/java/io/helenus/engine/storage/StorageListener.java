@@ -3,7 +3,7 @@ package io.helenus.engine.storage;
 import java.nio.file.Path;
 import java.util.List;
 
-/// What storage has to say to its node's log and metrics. Any thread calls it; must not block.
+/// Receives storage events for the node's log and metrics. Called on any thread; must not block.
 public interface StorageListener {
     /// SSTables that lay in a table's directory and are not the table's have been moved to `lost+found`.
     ///

@@ -5,8 +5,9 @@ import io.helenus.commitlog.DurabilityCallback;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import org.jspecify.annotations.Nullable;
 
-/// A batch that goes into its memtables when its record has been forced: one part after the other, each when the one
-/// before can be seen. One thread at a time; whoever applies a part goes on with the next.
+/// A batch that is applied to its memtables after its commit log record has been fsynced. The parts are applied in
+/// order, each once the previous one is visible. The thread that applies a part continues with the next, so one thread
+/// at a time uses it.
 final class SyncedWrite implements DurabilityCallback, WriteCallback {
     private final WriteBatch batch;
     private final WriteCallback callback;

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-/// What is kept of a table beside its data.
+/// The snapshot and backup settings of a table.
 ///
-/// @param schemaText the CQL that makes the table, for a snapshot; asked for with each
-/// @param snapshotBeforeRemoval whether truncating or dropping it takes a snapshot first
+/// @param schemaText supplies the CQL that creates the table; called for each snapshot
+/// @param snapshotBeforeRemoval whether truncating or dropping the table takes a snapshot first
 /// @param removedTimeToLive how long that snapshot is kept; zero for ever
-/// @param incremental whether flushed files are kept in `backups`, where the node does that
+/// @param incremental whether flushed files are kept in `backups`, if the node has incremental backups enabled
 public record TableBackup(
         Supplier<String> schemaText,
         boolean snapshotBeforeRemoval,

@@ -11,8 +11,7 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The directories of tables that lie on disk, whatever the schema says. Stateless but for its file
-/// system; does I/O.
+/// Finds the table directories on disk, regardless of the schema. Holds no state except its file system; does I/O.
 public final class TableDirectories {
     private static final Pattern NAME = Pattern.compile("(.+)-([0-9a-f]{16})([0-9a-f]{16})");
 

@@ -27,12 +27,12 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
 
-/// Takes SSTables into a table that were written elsewhere: for a snapshot that is restored, files that
-/// an operator has put into the table's directory, a backup. Each is read and checked from its first to
-/// its last byte, gets a generation of its own, and comes in by a hard link, or as a copy if it is on another
-/// file system, is cold, or has to be encrypted differently. Either all files of a call come in, at once, or none; the originals are left alone.
+/// Imports SSTables that were written elsewhere into a table: from a snapshot, from a backup, or files that an operator
+/// put into the table's directory. Each file is verified in full and gets a new generation. It is hard-linked, or
+/// copied if it is on another file system, is cold, or needs different encryption. The files of one call are imported
+/// atomically, and the originals are not modified.
 ///
-/// One thread per object; does I/O.
+/// Each instance is confined to one thread; does I/O.
 public final class TableImport {
     private static final Pattern PUT_ASIDE = Pattern.compile("[1-9][0-9]{0,17}\\.sst(\\.[0-9]+)?");
     private static final String TEMPORARY_ENDING = ".tmp";

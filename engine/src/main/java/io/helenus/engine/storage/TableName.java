@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.UUID;
 
-/// Which table, for its directory and for messages.
+/// The name of a table, as used for its directory and in messages.
 public record TableName(UUID id, String keyspace, String table) {
     public TableName {
         Objects.requireNonNull(id, "id");

@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// What lies in a table's directory and is not the table's: tells it apart by its name, puts it aside,
-/// and removes what is left of a table that was dropped. Holds nothing but where that is; one thread at
-/// a time, does I/O.
+/// Handles the files in a table's directory that are not part of the table: recognizes them by name, moves them aside,
+/// and removes the remains of a dropped table. Holds no state except the location; does I/O. Used by one thread at a
+/// time.
 public final class TableRemains {
     static final String LOST_AND_FOUND = "lost+found";
     public static final String BACKUPS = "backups";

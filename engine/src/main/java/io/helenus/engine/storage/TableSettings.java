@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// What storage needs to know of a table's schema; changes with ALTER.
+/// The parts of a table's schema that storage needs. ALTER replaces them.
 ///
 /// @param sstable how the table's files are written
-/// @param schemaHeader the bytes that explain a file, asked for with each new file
-/// @param dropped what is neither read nor written into a new file. Null if no column was ever dropped.
-/// @param durableWrites of the keyspace: whether writes go to the commit log
+/// @param schemaHeader supplies the schema description of a file; called for each new file
+/// @param dropped the cells that are neither read nor written to new files; null if no column was ever dropped
+/// @param durableWrites the keyspace's option: whether writes go to the commit log
 /// @param flushPeriodMillis `memtable_flush_period_in_ms`, 0 for never
-/// @param backup what is kept beside the data
-/// @param indexes of which every memtable and every SSTable is to have a part
+/// @param backup the snapshot and backup settings
+/// @param indexes the indexes of which every memtable and SSTable must have a part
 /// @param keepsSiblings whether its range deletions shadow every entry in their range, so that reads can seek past them
 public record TableSettings(
         SSTableOptions sstable,

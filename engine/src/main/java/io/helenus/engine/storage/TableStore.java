@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
 /// One table's data on this node: its memtables and SSTables, as a View that readers pin, and its
 /// manifest.
 ///
-/// Any thread reads and writes. The set of files changes under `fileLock` (manifest edit, then View
-/// swap), taken by threads that may do I/O; `viewLock`, inside it, is held for the swap alone. Event
-/// loops take neither.
+/// Any thread may read and write. The set of files changes under `fileLock` (a manifest edit, then a View swap), which
+/// only threads that may do I/O take. `viewLock` is nested inside it and held only for the swap. Event loops take
+/// neither lock.
 public final class TableStore {
     /// The log of a table's change feed. Any thread.
     public interface ChangeLog {

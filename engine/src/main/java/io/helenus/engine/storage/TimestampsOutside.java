@@ -14,11 +14,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 
-/// Tells, for one compaction, the oldest timestamp that a partition has anywhere else in its table: a
-/// deletion may be purged only if it is older. Asks the table as it is at that moment, so a file or a
-/// memtable that came after the compaction had begun counts too.
+/// Finds, for one compaction, the oldest timestamp that a partition has elsewhere in its table. A tombstone may be
+/// purged only if it is older. Each call uses the table's current state, so it includes SSTables and memtables that
+/// were added after the compaction began.
 ///
-/// One thread at a time. Nothing stays pinned between two questions.
+/// Used by one thread at a time. Nothing stays pinned between calls.
 public final class TimestampsOutside implements AutoCloseable {
     private final TableStore table;
     private final List<SSTable> inside;

@@ -9,8 +9,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
-/// What a table consists of at one moment: memtables, newest first, and SSTables, newest data first.
-/// Immutable. Holds its parts from when it is made until [ViewPins] finds that nobody reads it.
+/// The memtables and SSTables of a table at one moment, each ordered by newest data first. Immutable. It retains them
+/// from its creation until [ViewPins] finds that it has no readers.
 public final class View {
     private static final Comparator<SSTable> NEWEST_DATA_FIRST =
             Comparator.comparingLong((SSTable table) -> table.file().maxTimestamp())

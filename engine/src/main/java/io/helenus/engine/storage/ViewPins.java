@@ -7,12 +7,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/// Who reads which View, on one node. A reader announces the View that it reads in a slot of its own
-/// and then looks whether that is still the table's newest; so pinning is one store and touches no
-/// memory that others write. A View that was replaced waits here until no slot names it.
+/// Tracks which Views are being read on a node, in the manner of hazard pointers. A reader publishes its View in its
+/// own slot and then checks that the View is still the table's current one. Pinning is therefore one store, to memory
+/// that no other thread writes. A replaced View is kept here until no slot refers to it.
 ///
-/// Any thread pins. Views are freed by whoever replaces one, and if a reader was in it, on the executor
-/// after that reader has left.
+/// Any thread may pin. A View is freed by the thread that replaces it or, if it was pinned, on the executor after the
+/// reader has unpinned it.
 final class ViewPins {
     /// One reader's pin. Set and cleared by one thread.
     static final class Slot {

@@ -1,6 +1,6 @@
 package io.helenus.engine.storage;
 
-/// What a write call says.
+/// The result of a write call.
 public enum WriteOutcome {
     /// Done: readers see it, and it is in the commit log as the sync mode demands. The callback was
     /// not and will not be called.

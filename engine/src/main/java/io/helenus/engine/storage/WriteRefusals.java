@@ -4,8 +4,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Why writes are refused: reasons by their cause, which come and go one by one. Any thread; a write looks
-/// at one volatile field.
+/// The current reasons for rejecting writes, which are set and cleared individually by cause. Thread-safe; a write
+/// reads one volatile field.
 final class WriteRefusals {
     private final TreeMap<String, String> byCause = new TreeMap<>(); // guarded by this
     private volatile @Nullable String reason; // one of them

@@ -2,7 +2,7 @@ package io.helenus.engine.storage;
 
 import io.helenus.commitlog.CommitLogException;
 
-/// The node takes no writes at present, whatever room its log has. Nothing was written.
+/// The node is currently rejecting writes, regardless of the space in its commit log. Nothing was written.
 public final class WritesRefusedException extends CommitLogException {
     private static final long serialVersionUID = 1;
 

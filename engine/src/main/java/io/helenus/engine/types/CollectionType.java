@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.function.UnaryOperator;
 
-/// What lists, sets and maps share. One that is not frozen has a cell per element, whose path tells
-/// which; in a frozen one everything inside is frozen, too, and it is one value.
+/// The base of list, set and map types. A non-frozen collection has one cell per element, identified by its path. A
+/// frozen collection is a single value, and everything nested in it is frozen too.
 public abstract sealed class CollectionType implements CqlType permits ListType, SetType, MapType {
     private final String name;
     private final String className;

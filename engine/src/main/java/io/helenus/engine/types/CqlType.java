@@ -10,9 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// A CQL type: its names, its wire format, its literals and its order. Immutable, compared by
 /// value, shared by all threads.
 ///
-/// Values are slices of bytes in the native protocol's format (v3 and later). What encodes or
-/// formats expects bytes that [#validate] accepts; a null value is a null array or a negative
-/// length.
+/// Values are slices of bytes in the native protocol's format (v3 and later). Methods that encode or format expect
+/// bytes that [#validate] accepts; a null value is a null array or a negative length.
 public sealed interface CqlType
         permits NativeType, CollectionType, TupleType, UserType, VectorType, CustomType {
     int NO_WIDTH = -1;

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// A Java class of Cassandra's as type, such as `'org.apache.cassandra.db.marshal.LexicalUUIDType'`.
-/// Its values are bytes and sort as such.
+/// A custom type named by one of Cassandra's Java classes, such as `'org.apache.cassandra.db.marshal.LexicalUUIDType'`.
+/// Its values are opaque and sort as bytes.
 public final class CustomType implements CqlType {
     private static final String LEXICAL_UUID = NativeType.PACKAGE + "LexicalUUIDType";
 

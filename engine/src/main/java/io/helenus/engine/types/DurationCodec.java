@@ -1,7 +1,7 @@
 package io.helenus.engine.types;
 
-/// Months, days and nanoseconds as signed [VInts]. Durations have no order; keys sort them by
-/// their bytes, which is what identity needs.
+/// Encodes months, days and nanoseconds as signed [VInts]. Durations have no order; keys sort by their bytes, which is
+/// sufficient for equality.
 final class DurationCodec extends BytesCodec {
     private static final int BYTES_MIN = 3;
 

@@ -3,8 +3,8 @@ package io.helenus.engine.types;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
-/// Walks the parts of a collection, tuple, user type or vector as slices, in the order in which
-/// they lie in the value. Reusable, allocates nothing, belongs to one thread.
+/// Iterates over the parts of a collection, tuple, user type or vector as slices, in their encoded order. Reusable and
+/// allocation-free; not thread-safe.
 ///
 /// ```
 /// elements.wrap(type, value, offset, length);

@@ -2,7 +2,7 @@ package io.helenus.engine.types;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// Zero bytes and nothing else.
+/// The codec of the type whose only value is zero bytes long.
 final class EmptyCodec extends ValueCodec {
     @Override
     void validate(byte[] value, int offset, int length) {

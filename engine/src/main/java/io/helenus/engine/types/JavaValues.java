@@ -21,8 +21,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Java objects to bytes on the wire and back, for programs that hold the engine in their hands.
-/// Stateless.
+/// Converts between Java objects and the native protocol encoding, for programs that embed the engine. Stateless.
 ///
 /// | CQL | Java |
 /// |---|---|

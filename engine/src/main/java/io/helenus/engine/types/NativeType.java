@@ -8,7 +8,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// The types that are not made of others.
+/// The built-in scalar types.
 public enum NativeType implements CqlType {
     ASCII(0x01, "AsciiType", -1, new TextCodec.Ascii(), LiteralKind.STRING),
     BIGINT(0x02, "LongType", Long.BYTES, new NumberCodecs.BigInt(), LiteralKind.INTEGER),

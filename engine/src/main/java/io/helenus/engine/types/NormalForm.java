@@ -5,10 +5,10 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// How values of collections are stored. Clients may send sets and maps in any order, with repeated
-/// elements and keys: they are stored sorted and without, at any depth. And inside of lists, sets
-/// and maps, but not of tuples and user types, a padded varint, decimal or duration, a boolean that is not 0
-/// or 1 and an IPv4 address in IPv6 get their shortest form; elsewhere they stay as sent.
+/// Normalizes collection values for storage. Clients may send sets and maps in any order and with duplicate elements or
+/// keys; they are stored sorted and deduplicated, at any depth. Inside lists, sets and maps, but not inside tuples and
+/// user types, some scalars also get their shortest form: a padded varint, decimal or duration, a boolean that is not 0
+/// or 1, and an IPv4-mapped IPv6 address. Elsewhere these are stored as sent.
 ///
 /// Both methods expect a value that its type validates. Stateless.
 public final class NormalForm {

@@ -1,6 +1,6 @@
 package io.helenus.engine.types;
 
-/// The time in the first half of a version 1 UUID, as CQL's `timeuuid` is one. Stateless.
+/// Handles the timestamp in the first half of a version 1 UUID, which is CQL's `timeuuid`. Stateless.
 ///
 /// Source: RFC 9562, section 5.1.
 public final class TimeUuid {

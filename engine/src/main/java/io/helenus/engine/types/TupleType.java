@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/// `tuple<…>`: always frozen, and so is what it is made of.
+/// `tuple<…>`. A tuple and its components are always frozen.
 public final class TupleType implements CqlType {
     private static final int WIRE_ID = 0x31;
 

@@ -2,7 +2,7 @@ package io.helenus.engine.types;
 
 import org.jspecify.annotations.Nullable;
 
-/// Which types may be made of which, and which may be keys, with Cassandra's words for the refusal.
+/// Validates which types may be nested in which, and which may be keys, with Cassandra's error messages.
 public final class TypeChecks {
     private TypeChecks() {}
 

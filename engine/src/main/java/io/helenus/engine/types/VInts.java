@@ -2,8 +2,8 @@ package io.helenus.engine.types;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// Cassandra's variable-length integers: the ones that lead the first byte count the bytes after
-/// it, the rest is big-endian.
+/// Cassandra's variable-length integers. The number of leading one bits of the first byte is the number of further
+/// bytes, and the remaining bits are the big-endian value.
 final class VInts {
     static final int BYTES_MAX = 9;
 

@@ -3,8 +3,7 @@ package io.helenus.engine.types;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 
-/// What a type does with the bytes of values and keys. Reached through [CqlType], whose methods
-/// document these.
+/// The operations of a type on the bytes of values and keys. Called through [CqlType], whose methods document them.
 ///
 /// Payloads are written ascending. A descending column inverts the finished payload, and readers
 /// undo that with a mask: 0, or 0xFF for descending.

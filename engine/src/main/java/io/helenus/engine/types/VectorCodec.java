@@ -2,9 +2,9 @@ package io.helenus.engine.types;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// Vectors: as many elements as the type says, never null. Elements of a fixed length follow each
-/// other, others have a length ([VInts]) before them. In keys: payloads of the former, components
-/// of the latter.
+/// The codec of vectors, which have the type's number of elements, none of them null. Fixed-length elements are
+/// concatenated, and others are each preceded by their length ([VInts]). A key has the payloads of fixed-length
+/// elements, and the components of others.
 final class VectorCodec extends ValueCodec {
     private final CqlType elementType;
     private final ValueCodec element;

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
 
-/// `vector<element, dimension>`. Clients know it as a custom type whose class name they parse.
+/// `vector<element, dimension>`. Clients see it as a custom type and parse its class name.
 ///
-/// Elements are frozen, said or not; names show what was said.
+/// Elements are frozen whether or not they are declared so; the type's names reflect the declaration.
 public final class VectorType implements CqlType {
     private final CqlType declared;
     private final CqlType element;

@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Java values in the wire format, for tables that are computed.
+/// Encodes Java values in the native protocol format, for computed tables.
 public final class Wire {
     private Wire() {}
 

@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What functions may do with the Java library: `allowed.txt`, and the methods of the package `guard` that stand for
-/// others. Immutable.
+/// The allowlist of Java library calls for functions: `allowed.txt`, and the replacement methods in the package
+/// `guard`. Immutable.
 final class AllowedCalls {
     private static final String FILE = "allowed.txt";
     private static final String ANY_CONSTRUCTOR = "new";

@@ -28,8 +28,8 @@ import org.eclipse.jdt.internal.compiler.lookup.ModuleBinding;
 import org.eclipse.jdt.internal.compiler.problem.DefaultProblemFactory;
 import org.jspecify.annotations.Nullable;
 
-/// Java source → bytes of its classes. Sees the Java library and what functions get as values; what a function may do
-/// with it is decided later, by the bytes. Stateless.
+/// Compiles Java source to class files, against the Java library and the classes of function arguments. The allowlist
+/// is checked later, on the bytecode. Stateless.
 final class BodyCompiler {
     /// Java as Cassandra takes it, so that functions work on both.
     private static final String LANGUAGE_LEVEL = CompilerOptions.VERSION_11;
@@ -59,8 +59,7 @@ final class BodyCompiler {
             open += c == '{' ? 1 : c == '}' ? -1 : 0;
             if (open > BLOCKS_MAX) {
                 throw CqlException.invalid(
-                        "%sIt has more than %d blocks within each other\n"
-                                .formatted(FAILED, BLOCKS_MAX));
+                        "%sIt has more than %d nested blocks\n".formatted(FAILED, BLOCKS_MAX));
             }
         }
     }

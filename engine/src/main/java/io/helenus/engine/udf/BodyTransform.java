@@ -36,14 +36,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// Goes through the instructions of a function: notes those that it may not have, and adds what counts the others.
+/// Transforms the bytecode of a function: records forbidden instructions, and instruments the others to charge the
+/// budget.
 ///
-/// | instruction          | what is added                                                                  |
-/// |----------------------|--------------------------------------------------------------------------------|
-/// | jump back            | a step                                                                         |
-/// | method call          | some steps, and the size of a new result; or another method is called          |
-/// | new object or array  | its size, before it is made                                                    |
-/// | handler of exceptions| errors go on, from a place that no handler covers; its size                    |
+/// | instruction | what is added |
+/// |---|---|
+/// | backward jump | charges a step |
+/// | method call | charges some steps and the size of a new result, or calls a replacement method |
+/// | new object or array | charges its size before the allocation |
+/// | exception handler | rethrows errors from code that no handler covers, and charges the exception's size |
 final class BodyTransform implements CodeTransform {
     private static final ClassDesc BUDGET = desc(Budget.class);
     private static final ClassDesc GUARDS = desc(Guards.class);

@@ -24,8 +24,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Method calls of a function: each is refused, counted, or made a call of a method that counts. One for each time
-/// that a method is gone through.
+/// Transforms the method calls of a function: each is rejected, charged to the budget, or replaced by a call to a guard
+/// method. One instance for each pass over a method.
 final class CallTransform {
     private static final ClassDesc BUDGET = BodyTransform.desc(Budget.class);
     private static final ClassDesc GUARDS = BodyTransform.desc(Guards.class);

@@ -25,8 +25,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Looks at the class of a function, and refuses what is more than a method that computes something; then puts the
-/// counting into it. One for each class.
+/// Verifies that the class of a function contains only a method that computes a result, and then instruments it to
+/// charge the budget. One instance for each class.
 final class ClassWeaver {
     private static final ClassDesc OWN = ClassDesc.of(FunctionSource.PACKAGE, FunctionSource.CLASS);
     private static final ClassDesc BODY = FunctionBody.class.describeConstable().orElseThrow();

@@ -10,7 +10,8 @@ import java.lang.constant.ClassDesc;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What a function has to do with, compared with what it may. Notes all that is too much. One for each class.
+/// Checks the classes and members that a function uses against the allowlist, and records all violations. One instance
+/// for each class.
 final class CodeRules {
     private static final ClassDesc BODY = FunctionBody.class.describeConstable().orElseThrow();
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// A function that can be called, by many threads at a time.
+/// A compiled user-defined function. Many threads may call it concurrently.
 public final class CompiledFunction {
     private static final Logger LOG = LoggerFactory.getLogger(CompiledFunction.class);
 

@@ -2,12 +2,12 @@ package io.helenus.engine.udf;
 
 import java.time.Duration;
 
-/// Whether functions may be made and called, and what one call may take.
+/// Whether user-defined functions are enabled, and the resource limits of a call.
 ///
-/// @param warn after which a client is told that a function is slow
-/// @param fail after which a function is ended
-/// @param bytesMax that a call may allocate, garbage included
-/// @param bytesOfAll that all calls at a time may allocate
+/// @param warn time after which the client is warned that a function is slow
+/// @param fail time after which a function is aborted
+/// @param bytesMax bytes that a call may allocate, including garbage
+/// @param bytesOfAll bytes that all concurrent calls together may allocate
 public record FunctionLimits(
         boolean enabled, Duration warn, Duration fail, long bytesMax, long bytesOfAll) {
     private static final long MIB = 1 << 20;

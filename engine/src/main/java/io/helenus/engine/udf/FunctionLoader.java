@@ -3,7 +3,8 @@ package io.helenus.engine.udf;
 import io.helenus.engine.udf.guard.Budget;
 import io.helenus.engine.udf.types.FunctionBody;
 
-/// Holds the class of one function, and goes with it. The class finds what functions may use, and no other classes.
+/// The class loader of one function, which is collected together with it. It resolves only the classes that functions
+/// may use.
 final class FunctionLoader extends ClassLoader {
     private static final String GUARDS = Budget.class.getPackageName() + ".";
 

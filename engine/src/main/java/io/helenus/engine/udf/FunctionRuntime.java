@@ -13,8 +13,8 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Makes functions out of their definitions, each when it is first needed. One for each node; any thread that may
-/// wait.
+/// Compiles functions from their definitions, each on first use. One instance for each node; called on any thread that
+/// may block.
 public final class FunctionRuntime {
     /// Of whoever executes none.
     public static final FunctionRuntime OFF =

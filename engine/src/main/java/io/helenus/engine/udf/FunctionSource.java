@@ -16,11 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/// The Java class of a function: its body in a method, nothing else.
+/// The Java source of a function: a class with one method that contains the body.
 ///
-/// @param text of the class
-/// @param linesBefore the body
-/// @param lines of the body
+/// @param text the source of the class
+/// @param linesBefore the number of lines before the body
+/// @param lines the number of lines of the body
 record FunctionSource(String text, int linesBefore, int lines) {
     static final String PACKAGE = "io.helenus.udf";
     static final String CLASS = "Function";

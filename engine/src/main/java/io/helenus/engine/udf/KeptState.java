@@ -3,11 +3,12 @@ package io.helenus.engine.udf;
 import io.helenus.engine.udf.guard.MemoryPool;
 import org.jspecify.annotations.Nullable;
 
-/// The state of an aggregate between two rows, as the object that its function has returned. One thread at a time.
+/// The state of an aggregate between two rows, held as the object that its function returned. Used by one thread at a
+/// time.
 ///
-/// A state cannot have grown by more than its calls have allocated. When that is as much as it had, it is measured
-/// anew: so a row costs the same however large the state is, and the state takes at most twice what was measured.
-/// That much is taken from the pool of all functions until [#clear].
+/// A state cannot grow by more than its calls allocate. It is measured again when those allocations reach its last
+/// measured size. The amortized cost of a row is therefore independent of the state's size, and the state is at most
+/// twice its measured size. That amount is reserved from the memory pool of all functions until [#clear].
 public final class KeptState {
     /// What a state may take without asking the pool.
     private static final long BYTES_FREE = 4_096;

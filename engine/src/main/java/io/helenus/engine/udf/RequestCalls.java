@@ -2,8 +2,8 @@ package io.helenus.engine.udf;
 
 import java.util.function.Consumer;
 
-/// All calls of functions that one request makes: how long they take together, and what its client is to know. One
-/// thread at a time.
+/// Tracks the function calls of one request: their total time, and the warnings for its client. Used by one thread at a
+/// time.
 public final class RequestCalls {
     private final Consumer<String> warnings;
     private long nanos;

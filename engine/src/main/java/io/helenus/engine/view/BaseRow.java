@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What a row of a base table has, or what is going to be written to it. Of one thread.
+/// The stored content of a base table row, or the content that is about to be written to it. Not thread-safe.
 public final class BaseRow {
     /// An element of a multi-cell column, or the deletion of all that it had.
     ///

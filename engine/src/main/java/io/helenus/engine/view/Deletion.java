@@ -3,7 +3,7 @@ package io.helenus.engine.view;
 import io.helenus.sstable.model.Cells;
 import io.helenus.sstable.model.RowCursor;
 
-/// Deletes what is not newer.
+/// A deletion, which shadows all data with the same or an older timestamp.
 ///
 /// @param timestamp [RowCursor#NO_DELETION] if it deletes nothing
 /// @param time unsigned seconds since 1970

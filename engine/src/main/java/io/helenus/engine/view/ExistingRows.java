@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Collects what views have to be told of rows that their table has, as if all of them came now. Of one thread.
+/// Collects the view updates for existing base rows, as if those rows had just been written. Not thread-safe.
 final class ExistingRows implements BaseRows.Taker {
     /// In one step: what is written as one, while others may have to wait.
     private static final int ROWS_MAX = 500;

@@ -19,7 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What writes do to one partition of a base table, row by row. Of one thread.
+/// The changes that writes make to one partition of a base table, row by row. Not thread-safe.
 public final class PartitionChange {
     /// Rows between two places were deleted.
     @SuppressWarnings("ArrayRecordComponent") // nobody compares them

@@ -9,11 +9,11 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Where a row is in a table.
+/// The key of a row in a table.
 ///
-/// @param partition token, length and key
-/// @param position what follows them
-/// @param spelling the values of its clustering, if the position does not give them back
+/// @param partition token, length and partition key
+/// @param position the rest of the row key
+/// @param spelling the clustering values, if they cannot be recovered from the position
 @SuppressWarnings("ArrayRecordComponent")
 public // compared by [#isSame] only
 record ViewKey(byte[] partition, byte[] position, byte @Nullable [] spelling) {

@@ -9,7 +9,7 @@ import io.helenus.engine.schema.ViewSchema;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// How rows of a base table become rows of one of its views. Immutable; any thread.
+/// Maps the rows of a base table to the rows of one of its views. Immutable and thread-safe.
 public final class ViewMapping {
     private static final int NOT_THERE = -1;
 

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Writes rows of a view, cell by cell as the base table has them. Reused; one thread.
+/// Encodes the rows of a view from the cells of the base table. Reusable; not thread-safe.
 final class ViewRowWriter {
     private static final byte[] HERE = {HiddenCells.HERE};
     private static final byte[] LESS = {HiddenCells.HERE - 1};

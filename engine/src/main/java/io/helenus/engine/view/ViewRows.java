@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/// Says what a view has to be told when a row of its base table changes. That depends on nothing but the row before and
-/// the change; it can be told in any order, and more than once: see the package. Reused; one thread.
+/// Computes the view updates for a change to one base row. They depend only on the previous row and the change, and may
+/// be applied in any order and more than once (see the package). Reusable; not thread-safe.
 public final class ViewRows {
     /// How far the elements of a base row have been copied to its new view row.
     ///

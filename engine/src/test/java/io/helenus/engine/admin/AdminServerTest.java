@@ -148,7 +148,7 @@ class AdminServerTest {
                 "POST | /v1/flush | {\"keyspace\":1} | 400 | parameter 'keyspace' is 1, must be a text",
                 "POST | /v1/flush | {\"tables\":[\"t\"]} | 400 | needs a parameter 'keyspace'",
                 "POST | /v1/flush | [1] | 400 | the body must be a JSON object",
-                "POST | /v1/flush | {\"a | 400 | the body is no JSON",
+                "POST | /v1/flush | {\"a | 400 | the body is not valid JSON",
                 "POST | /v1/flush?keyspace=ks&keyspace=ks | `` | 400 | given twice",
                 "POST | /v1/snapshots | {\"tag\":\"a/b\"} | 400 | Snapshot name 'a/b' is not allowed",
                 "POST | /v1/snapshots | {\"ttl_seconds\":1} | 400 | must be from 60",

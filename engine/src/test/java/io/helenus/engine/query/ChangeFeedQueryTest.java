@@ -445,7 +445,7 @@ final class ChangeFeedQueryTest {
                     SELECT * FROM CHANGES OF t ORDER BY c          | ORDER BY is not supported
                     SELECT DISTINCT p FROM CHANGES OF t            | DISTINCT is not supported
                     SELECT * FROM CHANGES OF t SINCE 'then'        | Unable to parse a date/time
-                    SELECT * FROM CHANGES OF t SINCE 0x7468656e    | 'then' is text, but no timestamp
+                    SELECT * FROM CHANGES OF t SINCE 0x7468656e    | 'then' is text, but not a timestamp
                     SELECT position(p) FROM CHANGES OF t           | position() takes no arguments
                     SELECT deleted_elements(v) FROM CHANGES OF t   | column v is not a non-frozen collection
                     SELECT lower_bound(1) FROM CHANGES OF t        | the name of a clustering column

@@ -47,7 +47,7 @@ class SchemaHeaderFitTest {
         misfit(
                 file,
                 keys(OTHER).regular("v", NativeType.BLOB).regular("w", NativeType.INT).build(),
-                "column v text as number 2, here it is REGULAR blob");
+                "column v text as number 2, but in this table it is REGULAR blob");
         misfit(file, keys(OTHER).regular("v", NativeType.TEXT).build(), "ks.t does not have");
     }
 
@@ -70,7 +70,7 @@ class SchemaHeaderFitTest {
         misfit(
                 file,
                 TableSchema.builder("ks", "t", ID).partitionKey("k", NativeType.INT).build(),
-                "its primary key is another one: c int, in ks.t there is none");
+                "its primary key is different: c int, in ks.t there is none");
         misfit(
                 TableSchema.builder("ks", "t", ID).partitionKey("k", NativeType.INT).build(),
                 file,

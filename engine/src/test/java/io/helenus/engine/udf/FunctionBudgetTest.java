@@ -101,7 +101,7 @@ class FunctionBudgetTest {
                 "return \"\" + new java.math.BigDecimal(java.math.BigInteger.ONE, 1_000_000_000);|a number that is too long",
                 "return \"\" + java.math.BigDecimal.ONE.divide(java.math.BigDecimal.TEN, 1_000_000_000, 0);|a number that is too long",
                 "new java.text.DecimalFormat().setMinimumFractionDigits(1_000_000_000); return x;|a field that is too wide",
-                "return \"\" + new Locale(x + 1);|no known language and country",
+                "return \"\" + new Locale(x + 1);|an unknown language or country",
             })
     void endsWhatTakesTooMuch(String body, String reason) {
         boolean isOfTime = reason.startsWith("ran longer");

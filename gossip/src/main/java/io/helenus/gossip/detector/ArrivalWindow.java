@@ -2,8 +2,8 @@ package io.helenus.gossip.detector;
 
 import java.util.Arrays;
 
-/// The latest intervals between arrivals of news about one node, and their mean. Starts small and
-/// grows, as a node keeps one for each other node.
+/// The recent intervals between the heartbeat arrivals of one node, and their mean. Starts small and grows, because a
+/// node keeps one window for each peer.
 public final class ArrivalWindow {
     private static final int FIRST_SAMPLES = 8;
     private static final int NANOS_PER_MICRO = 1_000;

@@ -1,6 +1,6 @@
 package io.helenus.gossip.detector;
 
-/// What the package's table says.
+/// The settings of the failure detector. The package documentation describes them.
 public record DetectorSettings(
         double convictThreshold,
         int samplesMax,

@@ -1,6 +1,7 @@
 package io.helenus.gossip.detector;
 
-/// Says whether a silence is long enough; knows when the local process was silent itself.
+/// The phi accrual failure detector: decides whether a node has been silent long enough to be convicted, and detects
+/// pauses of the local process.
 public final class FailureDetector {
     private static final double LN_10 = Math.log(10);
 

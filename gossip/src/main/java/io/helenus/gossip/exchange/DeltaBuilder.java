@@ -3,7 +3,7 @@ package io.helenus.gossip.exchange;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Collects what goes into one message until that is full.
+/// Collects the deltas of one message, up to its size limit.
 final class DeltaBuilder {
     private final List<NodeDelta> deltas = new ArrayList<>();
     private final GossipRules rules;

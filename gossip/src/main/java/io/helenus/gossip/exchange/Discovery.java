@@ -8,12 +8,12 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The shadow round: a starting node asks its seeds before it says anything of itself.
+/// The shadow round: a starting node queries its seeds before it publishes any state of its own.
 ///
-/// Two seeds that start at once both answer "starting". Only the lowest address of all seeds may
-/// create the cluster, and only when each other seed has said lately that it is starting, too; the
-/// rest go on asking until that one answers as a member. So there is one cluster, whatever is lost
-/// or late, as long as all have the same seeds.
+/// Two seeds that start at the same time both respond "starting". Only the seed with the lowest address may create the
+/// cluster, and only if every other seed has recently responded that it is starting too. The others keep querying until
+/// that seed responds as a member. Exactly one cluster is therefore created despite lost or delayed messages, provided
+/// that all nodes have the same seeds.
 final class Discovery {
     /// Answers older than this many intervals say nothing of now.
     private static final int FRESH_INTERVALS = 3;

@@ -3,7 +3,7 @@ package io.helenus.gossip.exchange;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 
-/// What a starting node found out from its seeds.
+/// The result of the shadow round.
 public sealed interface DiscoveryOutcome {
     /// There is a cluster, and nothing in it contradicts this node.
     ///

@@ -1,6 +1,6 @@
 package io.helenus.gossip.exchange;
 
-/// The generation of a node: which of its lives this is.
+/// Computes a node's gossip generation, which increases with each restart.
 public final class Generations {
     private static final long MICROS_PER_SECOND = 1_000_000;
 

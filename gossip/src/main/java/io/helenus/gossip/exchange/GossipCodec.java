@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Messages to bytes and back, as the package's tables say. Stateless; any thread.
+/// Encodes and decodes gossip messages (format: see the package). Stateless and thread-safe.
 public final class GossipCodec {
     public static final int VERSION = 1;
 

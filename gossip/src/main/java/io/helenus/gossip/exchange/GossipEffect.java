@@ -2,7 +2,7 @@ package io.helenus.gossip.exchange;
 
 import io.helenus.gossip.Endpoint;
 
-/// What the state machine wants done, in this order.
+/// An action that the gossip state machine returns for its owner to perform. Effects must be performed in order.
 public sealed interface GossipEffect {
     /// Send a message; it may be lost.
     record Send(Endpoint to, GossipMessage message) implements GossipEffect {}

@@ -1,6 +1,6 @@
 package io.helenus.gossip.exchange;
 
-/// Bytes that are no gossip message. The message says what is wrong and where.
+/// A gossip message is malformed. The exception's message gives the error and its position.
 public final class GossipFormatException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

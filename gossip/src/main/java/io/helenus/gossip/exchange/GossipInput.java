@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/// Reads the parts that the package has tables of.
+/// Decodes the parts of a gossip message (format: see the package).
 final class GossipInput extends CheckedInput {
     private static final UUID NONE = new UUID(0, 0);
     private static final int VARINT_SHIFT_LAST = 7 * (GossipCodec.VARINT_BYTES_MAX - 1);

@@ -3,7 +3,7 @@ package io.helenus.gossip.exchange;
 import java.util.List;
 import java.util.UUID;
 
-/// What nodes send each other. Immutable; [GossipCodec] has the bytes.
+/// A gossip message. Immutable; [GossipCodec] encodes it.
 public sealed interface GossipMessage {
     /// "This is what I know."
     ///

@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
 
-/// Grows as a message is written. Refuses what [GossipInput] would.
+/// A growing buffer into which a message is encoded. Rejects the same values as [GossipInput].
 final class GossipOutput {
     private static final int FIRST_BYTES = 512;
     private static final UUID NONE = new UUID(0, 0);

@@ -1,7 +1,7 @@
 package io.helenus.gossip.exchange;
 
-/// The decisions that keep the exchange right, one method each. Production uses [#STANDARD]; tests
-/// override single ones to see that a simulation finds out. Nothing else is to be derived from it.
+/// The decisions on which the protocol's correctness depends, one per method. Production uses [#STANDARD]. Tests
+/// override single methods to check that a simulation detects the bug; no other code may subclass it.
 public class GossipRules {
     public static final GossipRules STANDARD = new GossipRules();
 

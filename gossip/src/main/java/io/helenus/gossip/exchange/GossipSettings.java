@@ -2,18 +2,18 @@ package io.helenus.gossip.exchange;
 
 import io.helenus.gossip.detector.DetectorSettings;
 
-/// Limits and times of the exchange.
+/// The limits and timeouts of the gossip protocol.
 ///
-/// @param intervalNanos between two ticks; what one tick is late does not matter
-/// @param digestsMax nodes in one SYN; in a larger cluster each SYN has another part of them, so news
-/// and signs of life take longer by as much: detection is made for all of them in each
-/// @param deltaBytesMax bytes of state in one message; what is left out comes with a later one
-/// @param nodesMax nodes that are known at most; more are refused with a warning
-/// @param echoTimeoutNanos after which an unanswered echo is sent again
-/// @param quarantineNanos for which a removed node is not learned again, whatever its generation
-/// @param discoveryNanos after which a discovery without result ends
-/// @param generationAheadSecondsMax how far in the future a generation may lie
-/// @param clockSkewMicrosMax difference of clocks that is warned of
+/// @param intervalNanos time between two ticks; a late tick is harmless
+/// @param digestsMax maximum number of nodes in one SYN. In a larger cluster each SYN covers a different subset, which
+///     delays updates and heartbeats proportionally; failure detection assumes that each SYN covers all nodes
+/// @param deltaBytesMax maximum bytes of state in one message; the rest is sent in later messages
+/// @param nodesMax maximum number of known nodes; further ones are rejected with a warning
+/// @param echoTimeoutNanos time after which an ECHO without a response is sent again
+/// @param quarantineNanos time for which gossip about a removed node is ignored, whatever its generation
+/// @param discoveryNanos timeout of the shadow round
+/// @param generationAheadSecondsMax how far in the future a generation may be
+/// @param clockSkewMicrosMax clock skew above which a warning is issued
 public record GossipSettings(
         long intervalNanos,
         int digestsMax,

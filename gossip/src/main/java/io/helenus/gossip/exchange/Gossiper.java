@@ -10,8 +10,8 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// One node's part in the exchange: the state machine that the package describes. Each call says
-/// what time it is and returns what is to be done, in order. One thread at a time.
+/// One node's gossip state machine, as described in the package. Each call takes the current time and returns the
+/// effects to perform, in order. Used by one thread at a time.
 public final class Gossiper {
     private static final long MICROS_PER_SECOND = 1_000_000;
 

@@ -6,9 +6,8 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// Which of the other nodes are up. Each that is known is either live or down: it comes up when it has
-/// answered an echo, and goes down when it has been silent for too long, says that it stops, has restarted
-/// or is removed. Belongs to its [Gossiper].
+/// Tracks which peers are up. Each known peer is either live or down. It is marked up when it responds to an ECHO, and
+/// down when it has been silent for too long, announces its shutdown, restarts or is removed. Owned by its [Gossiper].
 final class Liveness {
     private final GossipSettings settings;
     private final GossipRules rules;

@@ -3,11 +3,11 @@ package io.helenus.gossip.exchange;
 import io.helenus.gossip.Endpoint;
 import java.util.List;
 
-/// What is new in a node's state.
+/// The updates to a node's state since some version.
 ///
-/// @param fromVersion all is there that came after this version, up to [#version]
+/// @param fromVersion the delta holds all updates after this version, up to [#version]
 /// @param heartbeat version of the latest heartbeat; 0 if the rest did not fit into the message
-/// @param entries by version, ascending
+/// @param entries in ascending order of version
 public record NodeDelta(
         Endpoint endpoint,
         long generation,

@@ -2,6 +2,6 @@ package io.helenus.gossip.exchange;
 
 import io.helenus.gossip.Endpoint;
 
-/// How much of a node's state is known: all up to `version` of `generation`; (0, 0) is nothing. In
-/// an answer it asks for what comes after.
+/// Summarizes how much of a node's state is known: everything up to `version` of `generation`, or nothing for (0, 0).
+/// In a response, a digest requests the later updates.
 public record NodeDigest(Endpoint endpoint, long generation, long version) {}

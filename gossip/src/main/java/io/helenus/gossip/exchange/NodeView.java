@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A node as it is known at some moment. Immutable, for any thread.
+/// An immutable snapshot of a node's gossip state, which any thread may read.
 ///
-/// @param values by number of the key
+/// @param values indexed by key number
 public record NodeView(
         Endpoint endpoint,
         long generation,

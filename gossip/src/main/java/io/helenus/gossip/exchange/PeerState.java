@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What is known of one node, itself included. Belongs to its [Gossiper].
+/// The known gossip state of one node, which may be the local node. Owned by its [Gossiper].
 final class PeerState {
     final Endpoint endpoint;
     long generation;

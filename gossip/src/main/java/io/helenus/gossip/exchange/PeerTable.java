@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Nodes by address. A sorted list: digests are sorted alike, so two nodes' knowledge is compared
-/// in one pass, and whatever is drawn from it at random is the same in every run.
+/// The known nodes, in a list sorted by address. Digests have the same order, so the states of two nodes are compared
+/// in one pass, and random choices from the list are reproducible.
 final class PeerTable {
     private final List<PeerState> sorted = new ArrayList<>();
 

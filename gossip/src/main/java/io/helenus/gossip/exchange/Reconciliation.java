@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// Evens out what two nodes know: says in digests what is known here, finds out of another's digests what
-/// to ask for and what to tell, and puts that together as far as a message has room. Changes nothing of
-/// what is known. Belongs to its [Gossiper].
+/// Reconciles the gossip state of two nodes. It builds the local digests, compares a peer's digests with them to
+/// determine which updates to request and to send, and collects those up to the size limit of a message. It does not
+/// modify the state. Owned by its [Gossiper].
 final class Reconciliation {
     /// A node to tell about, and what the other side knows of it.
     private record Need(PeerState peer, long fromVersion) {}

@@ -1,6 +1,6 @@
 package io.helenus.gossip.exchange;
 
-/// One thing that a node says of itself, and when in the order of all that it said.
+/// One value of a node's gossip state, with its version.
 ///
 /// @param key a [StateKey]'s number, or one of a later release
 public record StateEntry(int key, long version, String value) {

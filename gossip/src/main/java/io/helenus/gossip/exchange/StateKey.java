@@ -2,8 +2,8 @@ package io.helenus.gossip.exchange;
 
 import org.jspecify.annotations.Nullable;
 
-/// What a node says of itself. The numbers are in messages and never change; a node keeps and
-/// passes on what has a number that it does not know.
+/// The keys of a node's gossip state. Their numbers are part of the message format and never change. A node stores and
+/// forwards entries whose number it does not know.
 public enum StateKey {
     /// UUID of the node.
     HOST_ID(1),

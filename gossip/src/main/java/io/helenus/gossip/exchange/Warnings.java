@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Lets each warning of a node through once a minute.
+/// Rate-limits warnings to one per minute for each node and kind of warning.
 final class Warnings {
     private static final long PERIOD_NANOS = 60_000_000_000L;
     private static final int REMEMBERED_MAX = 1024;

@@ -4,8 +4,8 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import java.util.UUID;
 
-/// A node that owns tokens, or is about to. Its host id is who it is; address and location are
-/// where. Ordered by address.
+/// A node that owns tokens or is about to. The host id identifies it; address and location say where it is. Ordered by
+/// address.
 public record Member(UUID hostId, Endpoint endpoint, Location location)
         implements Comparable<Member> {
     @Override

@@ -11,12 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/// Replicas of every token for one way to replicate, computed once for a ring and the changes under
-/// way, and asked for every request. Immutable; a look-up is a binary search and allocates nothing.
+/// The replicas of every token for one replication strategy. It is computed once for a ring and its changes in
+/// progress, and consulted for every request. Immutable; a lookup is a binary search and allocates nothing.
 ///
-/// **Pending** replicas of a range are those that are to have it when a change is finished and
-/// don't have it now. Every write goes to them as well, and is acknowledged by one more for each,
-/// so that nothing is missing at the moment when they become natural. Reads never ask them.
+/// The **pending** replicas of a range are the nodes that will replicate it once a change completes, but do not yet.
+/// Every write is also sent to them and needs one more acknowledgement for each, so that they miss nothing when they
+/// become natural replicas. Reads never go to them.
 public final class Placement {
     private final long[] ends; // of ranges, ascending; the first range begins at the last end
     private final Replicas[] natural; // by range, as the next two

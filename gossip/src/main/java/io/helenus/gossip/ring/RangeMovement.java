@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
-/// A range whose replicas are others after a change: what streaming has to do. Those gained fetch
-/// from any of `before`; for a copy that misses nothing that was acknowledged each fetches from one
-/// that is lost (or dead), where there is one.
+/// A range whose replicas differ after a ring change, and which must therefore be streamed. A gained replica can stream
+/// from any node in `before`. To get every acknowledged write, it streams from a lost (or dead) replica, if there is
+/// one.
 public record RangeMovement(TokenRange range, Replicas before, Replicas after) {
     public Replicas gained() {
         return after.minus(before);

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 
-/// Walks around a ring and collects replicas. The scratch memory is kept between walks, so one
-/// thread at a time may use it. Members are numbers here, indices into a list.
+/// Walks the ring and collects replicas. Members are represented by their indices in a list. Scratch memory is reused
+/// between walks, so only one thread at a time may use it.
 final class ReplicaWalk {
     private static final int NO_DATA_CENTER = -1; // of members in data centres without replicas
 

@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
 
-/// Distinct members that have, or are to have, a range; the first is the one whose token ends it.
-/// Immutable. A loop on a hot path uses [#get], which allocates nothing.
+/// The distinct current or future replicas of a range. The first is the member whose token ends the range. Immutable.
+/// Loops on a hot path use [#get], which allocates nothing.
 public final class Replicas implements Iterable<Member> {
     public static final Replicas NONE = new Replicas(List.of());
 

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Which member has which tokens. Immutable. The member with a token owns the range that ends
-/// there: the keys after the token before it, up to and with its own.
+/// The assignment of tokens to members. Immutable. A token's member owns the range that ends at the token: from the
+/// previous token, exclusive, to its own, inclusive.
 public final class Ring {
     public static final Ring EMPTY = new Ring(new TreeMap<>());
 

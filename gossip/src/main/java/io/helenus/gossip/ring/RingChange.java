@@ -3,7 +3,7 @@ package io.helenus.gossip.ring;
 import java.util.Arrays;
 import java.util.UUID;
 
-/// A change of the ring that is under way: decided, but not finished until its data has moved.
+/// A ring change in progress: it is committed, but not complete until its data has been streamed.
 public sealed interface RingChange {
     /// The ring as it is when the change is finished.
     ///

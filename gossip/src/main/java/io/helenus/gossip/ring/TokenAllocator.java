@@ -9,16 +9,15 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 
-/// Chooses the tokens of a joining node so that every node of its data centre ends up with about
-/// the same share of all replicas.
+/// Chooses the tokens of a joining node so that all nodes of its data centre end up with about the same replicated
+/// ownership.
 ///
-/// Where each rack holds one replica of everything (as many racks as replicas), and where every
-/// node holds everything, the racks are rings of their own: the new node takes from each node of
-/// its rack exactly what that has too much, cutting its widest ranges. Elsewhere that is only the
-/// start, and the tokens are moved about, one at a time, as long as the shares become more even;
-/// they are computed by the placement's own walk.
+/// If each rack holds one replica of all data (there are as many racks as replicas), or every node holds all data, each
+/// rack is treated as a separate ring. The new node then takes exactly the excess ownership of each node in its rack,
+/// by splitting that node's widest ranges. In other topologies this is only the starting point: tokens are then moved
+/// one at a time for as long as the ownership, computed by the same ring walk as replica placement, becomes more even.
 ///
-/// The result depends on the arguments alone, the generator's state included.
+/// The result depends only on the arguments, including the state of the random generator.
 public final class TokenAllocator {
     public static final int DEFAULT_TOKENS = 16;
     public static final int DEFAULT_REPLICATION_FACTOR = 3;

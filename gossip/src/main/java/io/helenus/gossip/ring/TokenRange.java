@@ -2,8 +2,8 @@ package io.helenus.gossip.ring;
 
 import java.util.List;
 
-/// The tokens after `left` up to and with `right`. If `left` is not less than `right` the range
-/// goes around the ring's end; with both alike it is the whole ring.
+/// The tokens from `left`, exclusive, to `right`, inclusive. If `left` is not less than `right`, the range wraps
+/// around; if they are equal, it is the whole ring.
 public record TokenRange(long left, long right) {
     /// Tokens in the whole ring, the sentinel counted.
     private static final double RING = 0x1p64;

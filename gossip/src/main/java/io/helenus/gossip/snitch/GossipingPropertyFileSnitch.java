@@ -5,7 +5,7 @@ import io.helenus.gossip.Location;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The local place comes from a file, that of others from what they say of themselves.
+/// A snitch that takes the local node's location from a file, and the locations of peers from their gossip state.
 public final class GossipingPropertyFileSnitch implements Snitch {
     /// Where a node is of which nothing is known.
     public static final Location UNKNOWN = new Location("UNKNOWN_DC", "UNKNOWN_RACK");

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// What `cassandra-rackdc.properties` says.
+/// The parsed content of `cassandra-rackdc.properties`.
 ///
 /// | line                  | meaning                                                              |
 /// |-----------------------|----------------------------------------------------------------------|
@@ -15,8 +15,8 @@ import java.util.TreeMap;
 /// | `prefer_local=true`   | talk to nodes of the data centre at their internal addresses         |
 /// | `# text`, `! text`    | a comment; empty lines count as one, too                             |
 ///
-/// `:` may stand for `=`, and blanks around names and values do not count. Anything else is an
-/// error with the file's name and the line: a misspelt rack is found here or when data is already
+/// `:` may be used instead of `=`, and whitespace around names and values is ignored. Anything else is an error that
+/// gives the file name and line, because a misspelling that is not caught here shows only after data has been
 /// misplaced.
 public record RackDcProperties(Location location, boolean preferLocal) {
     private static final String DC = "dc";
@@ -77,14 +77,16 @@ public record RackDcProperties(Location location, boolean preferLocal) {
         }
         if (!NAMES.contains(name)) {
             throw new InvalidException(
-                    file, line, "unknown name '%s', known are %s".formatted(name, NAMES));
+                    file, line, "unknown name '%s', expected one of %s".formatted(name, NAMES));
         }
         if (value.isEmpty()) {
             throw new InvalidException(file, line, name + " has no value");
         }
         if (value.indexOf('\\') >= 0) {
             throw new InvalidException(
-                    file, line, "the value of " + name + " has a backslash: escapes are not read");
+                    file,
+                    line,
+                    "the value of " + name + " has a backslash: escapes are not supported");
         }
         String lower = value.toLowerCase(Locale.ROOT);
         if (name.equals(PREFER_LOCAL) && !lower.equals("true") && !lower.equals("false")) {

@@ -3,7 +3,7 @@ package io.helenus.gossip.snitch;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 
-/// Every node is in one rack of one data centre.
+/// A snitch that places every node in the same rack and data centre.
 public final class SimpleSnitch implements Snitch {
     public static final Location EVERYWHERE = new Location("datacenter1", "rack1");
 

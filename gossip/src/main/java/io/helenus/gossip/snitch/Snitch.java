@@ -3,7 +3,7 @@ package io.helenus.gossip.snitch;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 
-/// Knows where a node is.
+/// Determines the data centre and rack of a node.
 public interface Snitch {
     /// Of the node that this runs on.
     Location local();

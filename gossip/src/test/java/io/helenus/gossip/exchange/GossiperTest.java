@@ -378,10 +378,10 @@ final class GossiperTest {
         return Stream.of(
                 new Foreigner(
                         new ClusterIdentity("Other", "Murmur3", CLUSTER_ID),
-                        "its cluster_name is 'Other', here it is 'Test'"),
+                        "its cluster_name is 'Other', but this node's is 'Test'"),
                 new Foreigner(
                         new ClusterIdentity("Test", "Random", CLUSTER_ID),
-                        "its partitioner is Random, here it is Murmur3"),
+                        "its partitioner is Random, but this node's is Murmur3"),
                 new Foreigner(
                         new ClusterIdentity("Test", "Murmur3", new UUID(6, 6)),
                         "two clusters were created"));

@@ -39,7 +39,7 @@ final class SnitchTest {
                 new Refused("dc=\nrack=b", ", line 1: dc has no value"),
                 new Refused(
                         "\nrak=b",
-                        ", line 2: unknown name 'rak', known are [dc, rack, prefer_local]"),
+                        ", line 2: unknown name 'rak', expected one of [dc, rack, prefer_local]"),
                 new Refused("dc=a\\u0020", ", line 1: the value of dc has a backslash"),
                 new Refused("prefer_local=yes", "prefer_local is 'yes', must be true or false"),
                 new Refused("dc_suffix=_1", "dc_suffix is for cloud snitches"));

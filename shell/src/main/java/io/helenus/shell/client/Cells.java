@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Single cells of the tables that the shell itself reads. A column that is not there has no values.
+/// Decodes single cells of the tables that the shell itself queries. A missing column has no values.
 public final class Cells {
     private Cells() {}
 

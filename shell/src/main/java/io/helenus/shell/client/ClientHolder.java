@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The connection in use. LOGIN replaces it. Belongs to the shell's thread.
+/// Holds the current connection, which LOGIN replaces. Confined to the shell's thread.
 public final class ClientHolder implements AutoCloseable {
     /// What the server says of itself.
     public record ServerInfo(String clusterName, String releaseVersion, String cqlVersion) {}

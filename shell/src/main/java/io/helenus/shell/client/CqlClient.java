@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A connection to one server, as far as the shell needs one. Used by one thread; a wait for an
-/// answer ends with an InterruptedException when that thread is interrupted.
+/// The shell's connection to one server. Used by one thread; interrupting that thread ends a wait for a response with
+/// an InterruptedException.
 public interface CqlClient extends AutoCloseable {
     /// The first page of the answer.
     ///

@@ -2,7 +2,7 @@ package io.helenus.shell.client;
 
 /// A statement failed, or a connection could not be made.
 ///
-/// [#getMessage] is what the shell prints; `serverMessage` is only what the server said.
+/// [#getMessage] is the text that the shell prints; `serverMessage` is only the server's part of it.
 public final class CqlException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -31,9 +31,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// A server through the Java driver, tuned for one user on one node: no other node is connected to,
-/// and neither the schema nor the token map is read, so that the first prompt comes fast. Timestamps
-/// are the server's.
+/// Connects to a server through the Java driver, tuned for one user on one node. It connects to no other node and reads
+/// neither the schema nor the token map, so that the first prompt appears quickly. The server assigns timestamps.
 public final class DriverClient implements CqlClient {
     private static final Duration RECONNECT_DELAY = Duration.ofSeconds(1);
 
@@ -218,7 +217,7 @@ public final class DriverClient implements CqlClient {
                     .map(DriverClient::address)
                     .toList();
         } catch (IllegalArgumentException e) {
-            throw new CqlException("'%s' is no token".formatted(token));
+            throw new CqlException("'%s' is not a valid token".formatted(token));
         }
     }
 

@@ -41,7 +41,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
-/// The driver's exceptions in the words of `cqlsh`.
+/// Translates the driver's exceptions into the error messages of `cqlsh`.
 public final class DriverErrors {
     private static final int CAUSES_MAX = 50;
     private static final Pattern REPLY = Pattern.compile("server replied with '(.*)' to ");
@@ -90,12 +90,12 @@ public final class DriverErrors {
         return switch (root) {
             case InvalidKeyspaceException _ -> "there is no keyspace '" + target.keyspace() + "'";
             case DriverTimeoutException _ ->
-                    "no answer within %d s (--connect-timeout)"
+                    "no response within %d s (--connect-timeout)"
                             .formatted(target.connectTimeout().toSeconds());
             case UnsupportedProtocolVersionException _ -> "no protocol version in common: " + text;
             case SocketException _ -> reachable(text);
             case ClosedChannelException _ -> "no connection; is the server running?";
-            case HeartbeatException _ -> "the server does not answer";
+            case HeartbeatException _ -> "the server does not respond";
             default -> text;
         };
     }
@@ -105,7 +105,7 @@ public final class DriverErrors {
         int at = text.indexOf(": ");
         String why = at < 0 ? text : text.substring(0, at);
         return why.toLowerCase(Locale.ROOT).startsWith("connection timed out")
-                ? "no answer within the time limit (--connect-timeout)"
+                ? "no response within the time limit (--connect-timeout)"
                 : why + "; is the server running?";
     }
 
@@ -114,7 +114,7 @@ public final class DriverErrors {
         Matcher reply = REPLY.matcher(text);
         String why = reply.find() ? reply.group(1) : text;
         return username == null && (tls == null || tls.userCertificate() == null)
-                ? "the server asks for a user name and a password (-u, -p)"
+                ? "the server requires a user name and a password (-u, -p)"
                 : "authentication failed: " + why;
     }
 
@@ -178,7 +178,7 @@ public final class DriverErrors {
                     case ServerError _ -> "ServerError: " + message;
                     case ProtocolError _ -> "ProtocolException: " + message;
                     case DriverTimeoutException _ ->
-                            "OperationTimedOut: no answer from %s within %d s (--request-timeout)"
+                            "OperationTimedOut: no response from %s within %d s (--request-timeout)"
                                     .formatted(target, target.requestTimeout().toSeconds());
                     case NoNodeAvailableException _ -> "NoHostAvailable: lost " + target;
                     case AllNodesFailedException e -> {

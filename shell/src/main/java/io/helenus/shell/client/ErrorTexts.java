@@ -16,8 +16,9 @@ import io.netty.buffer.ByteBuf;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the texts of reads and writes that failed, such as which file is damaged: the driver has an exception
-/// for them whose text is its own. A shell waits for one answer at a time, so the last text is the right one.
+/// Captures the server's message for a read or write failure, which may name a corrupt file, because the driver's
+/// exception replaces it with its own text. The shell has one request in flight at a time, so the last message is the
+/// right one.
 final class ErrorTexts extends FrameCodec<ByteBuf> {
     private final AtomicReference<@Nullable String> last;
 

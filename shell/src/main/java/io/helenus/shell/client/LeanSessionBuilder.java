@@ -15,8 +15,8 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// Builds sessions that introduce themselves to the server with a fixed set of options. The driver's
-/// own way of composing them loads a JSON library, which takes a seventh of the time to the prompt.
+/// Builds sessions that send a fixed set of startup options. The driver's own code for these options loads a JSON
+/// library, which takes a seventh of the time to the first prompt.
 final class LeanSessionBuilder extends SessionBuilder<LeanSessionBuilder, CqlSession> {
     private static final String CQL_VERSION = "3.0.0";
 

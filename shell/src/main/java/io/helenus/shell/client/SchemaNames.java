@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Names of the schema, for colours and completion: asked of the server when first needed, kept until
-/// a statement may have changed them. What the server refuses to say counts as empty.
+/// Caches schema names for highlighting and completion. They are fetched from the server on first use, and kept until a
+/// statement may have changed them. A query that the server rejects counts as an empty result.
 public final class SchemaNames {
     private final ClientHolder holder;
     private final Map<String, Map<String, Paint>> columns = new HashMap<>();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
-/// Whom a [TableCopier] talks to. Any thread, but for the lines.
+/// The console of a [TableCopier]. Thread-safe, except for reading input lines.
 public interface CopyConsole {
     /// A line for whoever looks.
     void say(String line);

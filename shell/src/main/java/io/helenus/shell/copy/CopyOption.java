@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-/// What may stand after WITH in a COPY, and in the sections of configuration files that are about it.
+/// The options of COPY, as given after WITH or in the COPY sections of configuration files.
 public enum CopyOption {
     BEGINTOKEN(Use.EXPORT),
     BOOLSTYLE(Use.BOTH),

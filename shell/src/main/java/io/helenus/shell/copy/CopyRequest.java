@@ -6,15 +6,14 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// One COPY.
+/// One COPY command.
 ///
-/// @param keyspace its exact name, as that of the table and those of the columns
+/// @param keyspace the exact name, as are the names of the table and the columns
 /// @param columns in the order of the file; empty for all
-/// @param file null for standard input or output; when rows come from files, several with commas between
-///     them, perhaps with wildcards
-/// @param options by name in lower case, known ([CopyOption]) or not: those of the configuration files, and
-///     over them those of the command
-/// @param session to the node that the shell is connected to
+/// @param file null for standard input or output; for an import, a comma-separated list that may have wildcards
+/// @param options by lower-case name, known ([CopyOption]) or not: those of the configuration files, overridden by
+///     those of the command
+/// @param session connected to the same node as the shell
 public record CopyRequest(
         boolean isImport,
         String keyspace,

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Carries out one [Command]. The words of its answers are those of `cqlsh`.
+/// Executes one [Command], with the same output as `cqlsh`.
 public final class CommandRunner {
     private static final int HISTORY_SHOWN = 50;
 
@@ -124,7 +124,7 @@ public final class CommandRunner {
             return environment.path(file);
         } catch (InvalidPathException e) { // without a locale of UTF-8, any that is not ASCII
             throw new CommandException(
-                    "'%s' is no name of a file here: %s".formatted(file, e.getReason()));
+                    "'%s' is not a valid file name: %s".formatted(file, e.getReason()));
         }
     }
 

@@ -20,7 +20,7 @@ import java.util.Map;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 
-/// COPY: gathers what configuration files and the command say, and hands it to a [TableCopier].
+/// Executes COPY: combines the options of the configuration files and the command, and passes them to a [TableCopier].
 final class CopyRunner {
     private final ClientHolder holder;
     private final Settings settings;

@@ -3,7 +3,7 @@ package io.helenus.shell.execution;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// Where `COPY … FROM STDIN` has its lines from: those after the statement, or what is typed.
+/// The input of `COPY … FROM STDIN`: the lines that follow the statement, or that the user types.
 @FunctionalInterface
 public interface DataLines {
     /// Null at the end of the input.

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// DESCRIBE: the server does it, here its answer is printed as the statements or names that it is.
+/// Sends DESCRIBE to the server and prints the result as statements or names.
 final class Describer {
     private final ClientHolder holder;
     private final Output output;

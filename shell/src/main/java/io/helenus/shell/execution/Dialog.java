@@ -3,7 +3,7 @@ package io.helenus.shell.execution;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Somebody at a terminal who can be asked. [#NOBODY] when there is none.
+/// Prompts the user at a terminal. [#NOBODY] is used when the session is not interactive.
 public interface Dialog {
     /// A secret, not shown while it is typed; null if there is nobody, or nothing was typed.
     @Nullable String password(String prompt);

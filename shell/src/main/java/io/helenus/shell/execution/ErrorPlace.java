@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/// The place in a statement that a server's message names as `line 2:7` (lines from 1, characters
-/// from 0), shown as that line with a mark under it.
+/// The position in a statement that a server's error gives as `line 2:7` (lines from 1, characters from 0). It is
+/// displayed as that line with a marker below it.
 final class ErrorPlace {
     private static final Pattern PLACE = Pattern.compile("^line (\\d{1,9}):(\\d{1,9}) ");
     private static final String INDENT = "  ";

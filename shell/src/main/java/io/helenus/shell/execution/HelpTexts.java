@@ -12,8 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What HELP says of each command of the shell, and of the statements and values of CQL: the topics of
-/// `cqlsh`, and the texts of `help.txt`.
+/// The HELP texts for shell commands and for CQL statements and values: the topics of `cqlsh`, with the texts of
+/// `help.txt`.
 public final class HelpTexts {
     private static final String FILE = "/io/helenus/shell/help.txt";
     private static final String TOPIC = "== ";

@@ -17,8 +17,8 @@ import java.time.ZoneId;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
-/// Where everything that the shell says goes: results to the console or to the file of CAPTURE, other
-/// answers to the console, errors to the error stream. Belongs to the shell's thread.
+/// Routes the shell's output: results to the console or the CAPTURE file, other messages to the console, and errors to
+/// the error stream. Confined to the shell's thread.
 public final class Output {
     private record Capture(Path file, PrintWriter writer) {}
 

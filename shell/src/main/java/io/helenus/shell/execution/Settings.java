@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.client.CqlClient;
 
-/// What CONSISTENCY, PAGING, EXPAND and TRACING have set. Belongs to the shell's thread.
+/// The session settings of CONSISTENCY, PAGING, EXPAND and TRACING. Confined to the shell's thread.
 final class Settings {
     static final int DEFAULT_PAGE_SIZE = 100;
 

@@ -22,8 +22,7 @@ import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Sends CQL to the server and prints the answer: a table, page by page, warnings, a trace, or why it
-/// failed.
+/// Sends CQL to the server and prints the response: a table page by page, warnings, a trace, or an error.
 final class StatementRunner {
     /// `step` and `detail` in the result of `EXPLAIN`, which is printed without its nulls.
     private static final int PLAN_TEXT_COLUMNS = 2;

@@ -25,8 +25,8 @@ import java.util.UUID;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the trace of a request from `system_traces` and prints it. A server writes its traces after
-/// it has answered, so a complete one is waited for.
+/// Reads the trace of a request from `system_traces` and prints it. A server writes a trace after it has responded, so
+/// this class waits until the trace is complete.
 final class Traces {
     private static final long FIRST_PAUSE_NANOS = 10_000_000L;
     private static final long PAUSE_NANOS_MAX = 250_000_000L;

@@ -3,7 +3,7 @@ package io.helenus.shell.format;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 
-/// How values are shown where there is a choice: what `[ui]` of the cqlshrc says.
+/// The display settings for values, from the `[ui]` section of the cqlshrc.
 ///
 /// @param zone of timestamps
 /// @param floatDigits of a float

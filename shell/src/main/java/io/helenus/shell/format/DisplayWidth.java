@@ -2,7 +2,7 @@ package io.helenus.shell.format;
 
 import org.jline.utils.WCWidth;
 
-/// How many columns of a terminal a text takes: wide characters two, combining ones none.
+/// Computes the width of a text in terminal columns: two for a wide character, none for a combining one.
 final class DisplayWidth {
     private DisplayWidth() {}
 

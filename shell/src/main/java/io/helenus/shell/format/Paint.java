@@ -1,7 +1,7 @@
 package io.helenus.shell.format;
 
-/// What a piece of text is, hence its colour. The codes are those of `cqlsh`, so that terminal themes
-/// and eyes need not learn anything.
+/// The category of a piece of text, which determines its colour. The colour codes are those of `cqlsh`, so that its
+/// users and their terminal themes see the same colours.
 public enum Paint {
     TEXT("\u001b[0;1;33m"),
     ERROR("\u001b[0;1;31m"),

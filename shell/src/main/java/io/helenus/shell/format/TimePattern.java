@@ -13,8 +13,7 @@ import java.time.temporal.ChronoField;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Timestamps in a form that is described as C's `strftime` and Python describe it: `%Y-%m-%d %H:%M`.
-/// Immutable.
+/// Formats timestamps by a pattern in the syntax of `strftime` in C and Python, such as `%Y-%m-%d %H:%M`. Immutable.
 public final class TimePattern {
     /// As `cqlsh` shows them.
     public static final String DEFAULT = "%Y-%m-%d %H:%M:%S.%f%z";
@@ -97,8 +96,7 @@ public final class TimePattern {
             case '%' -> builder.appendLiteral('%');
             default ->
                     throw new IllegalArgumentException(
-                            "a format of times has %%%s, which is unknown here"
-                                    .formatted(directive));
+                            "unsupported directive %%%s in a time format".formatted(directive));
         }
     }
 

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A value of a CQL type, from its bytes in the protocol to its text. The driver's codecs are not
-/// used for collections, because they cannot tell a value of no bytes from no value.
+/// Formats a CQL value from its protocol encoding. The driver's codecs are not used for collections, because they
+/// cannot distinguish an empty value from null.
 public final class ValueFormatter {
     private final TextEscaper escaper;
     private final DisplayStyle style;

@@ -6,9 +6,9 @@ import com.datastax.oss.protocol.internal.ProtocolConstants;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
-/// How the elements of a vector lie in its bytes: those of a type whose values all have the same
-/// length one after the other, others with their length before them as an unsigned variable-length
-/// integer (the number of leading ones of the first byte says how many bytes follow).
+/// The layout of a vector's elements. Elements of a fixed-length type are concatenated. Others are each preceded by
+/// their length as an unsigned variable-length integer, in which the number of leading one bits of the first byte gives
+/// the number of further bytes.
 final class VectorElements {
     private VectorElements() {}
 

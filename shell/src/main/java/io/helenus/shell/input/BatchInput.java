@@ -11,10 +11,10 @@ import java.io.IOException;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/// Statements from a file or a pipe: each is run as soon as it is complete, so that a program can
-/// hold the other end. COPY may take the lines after it.
+/// Reads statements from a file or a pipe. Each runs as soon as it is complete, so that another program can drive the
+/// shell through the pipe. COPY may consume the lines that follow it.
 ///
-/// An error is at the line that would be read next, as `cqlsh` counts; what `-e` gives is line 1.
+/// As in `cqlsh`, an error is reported at the line that would be read next; the text of `-e` is line 1.
 public final class BatchInput implements DataLines {
     private final BufferedReader reader;
     private final String name;

@@ -9,7 +9,7 @@ import org.jline.utils.AttributedString;
 import org.jline.utils.AttributedStringBuilder;
 import org.jline.utils.AttributedStyle;
 
-/// Colours of what is being typed: values in the colours in which results show them.
+/// Highlights the input line. Values have the same colours as in results.
 final class CqlLineHighlighter implements Highlighter {
     private static final AttributedStyle PLAIN = AttributedStyle.DEFAULT;
     private static final AttributedStyle WORD = PLAIN.bold();

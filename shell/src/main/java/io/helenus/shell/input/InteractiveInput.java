@@ -21,8 +21,8 @@ import org.jline.terminal.Terminal;
 import org.jline.utils.InfoCmp;
 import org.jspecify.annotations.Nullable;
 
-/// Somebody at a terminal: shows prompts, edits lines, remembers them, and can be asked. Ctrl-C drops
-/// the line, or ends the wait for the server; Ctrl-D leaves.
+/// An interactive terminal session, with prompts, line editing, history and questions to the user. Ctrl-C discards the
+/// line or cancels the wait for the server; Ctrl-D exits.
 public final class InteractiveInput implements Conversation, DataLines {
     private static final String MORE = "---MORE---";
     private static final String COPIED = "[copy] ";
@@ -122,7 +122,7 @@ public final class InteractiveInput implements Conversation, DataLines {
         } catch (InterruptedException _) {
             output.say(""); // after ^C
             output.flush();
-            output.notice("Interrupted; the server may still be at it.");
+            output.notice("Interrupted; the server may still be executing the statement.");
         }
         return true;
     }

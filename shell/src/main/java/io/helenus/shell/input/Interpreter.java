@@ -15,7 +15,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one statement or command after the other, wherever they come from, and reports what failed.
+/// Runs statements and commands in sequence, from any input, and reports failures.
 public final class Interpreter {
     /// Files that source each other are stopped here.
     private static final int SOURCE_DEPTH_MAX = 32;

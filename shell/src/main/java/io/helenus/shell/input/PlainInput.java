@@ -13,12 +13,11 @@ import java.util.List;
 import org.jline.utils.Signals;
 import org.jspecify.annotations.Nullable;
 
-/// A session in plain lines: prompts, answers, and nothing else. For terminals that can do no more
-/// (`TERM=dumb`, as in editors and under `expect`) and for programs that hold the other end of a pipe:
-/// both wait for a line that begins with the prompt.
+/// A session with prompts and results in plain lines. It serves dumb terminals (`TERM=dumb`, as in editors and under
+/// `expect`) and programs that drive the shell through a pipe; both wait for a line that begins with the prompt.
 ///
-/// Ctrl-C drops what is typed, or ends the wait for the server. Its handler runs on a thread of the JVM,
-/// while the shell's own thread cannot be woken from reading a line.
+/// Ctrl-C discards the input or cancels the wait for the server. Its handler runs on a JVM thread, and cannot wake the
+/// shell's thread while that is reading a line.
 public final class PlainInput implements Conversation, DataLines {
     private static final String MORE = "---MORE---";
     private static final String COPIED = "[copy] ";
@@ -95,7 +94,7 @@ public final class PlainInput implements Conversation, DataLines {
         } catch (InterruptedException _) {
             output.say(""); // after ^C
             output.flush();
-            output.notice("Interrupted; the server may still be at it.");
+            output.notice("Interrupted; the server may still be executing the statement.");
         }
         return true;
     }

@@ -2,7 +2,7 @@ package io.helenus.shell.input;
 
 import org.jspecify.annotations.Nullable;
 
-/// What stands before a line that is typed.
+/// The shell's prompts.
 ///
 /// @param own `$CQLSH_PROMPT`, on a line of its own before the usual prompt; empty for none
 public record Prompts(String own) {

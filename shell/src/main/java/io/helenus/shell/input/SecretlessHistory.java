@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.regex.Pattern;
 import org.jline.reader.impl.history.DefaultHistory;
 
-/// A history that does not remember passwords.
+/// A command history that does not store passwords.
 final class SecretlessHistory extends DefaultHistory {
     private static final Pattern SECRET =
             Pattern.compile("\\b(password|login)\\b", Pattern.CASE_INSENSITIVE);

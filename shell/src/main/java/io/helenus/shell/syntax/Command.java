@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// One thing to do: a command of the shell, or a statement for the server.
+/// A shell command, or a statement for the server.
 public sealed interface Command {
     /// CQL, sent as it is.
     record Statement(String cql) implements Command {}

@@ -1,6 +1,6 @@
 package io.helenus.shell.syntax;
 
-/// A command of the shell that is written wrongly, or that this shell does not have.
+/// A shell command is malformed or not supported.
 public final class CommandException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -33,8 +33,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// One statement's text to a [Command]. The first word decides; what is no command of the shell is
-/// for the server to judge.
+/// Parses the text of one statement into a [Command]. The first word decides; anything that is not a shell command is
+/// left for the server to parse.
 public final class CommandParser {
     /// A string in quotes (a quote inside is doubled), or anything up to the next blank.
     private static final Pattern WORD =
@@ -63,7 +63,7 @@ public final class CommandParser {
             case "UNICODE" -> none(first, words(text), new Unicode());
             case "DEBUG" ->
                     throw new CommandException(
-                            "DEBUG is the debugger of Python; start this shell with --debug.");
+                            "DEBUG (the Python debugger) is not supported; start this shell with --debug.");
             default -> new Statement(text);
         };
     }
@@ -86,18 +86,18 @@ public final class CommandParser {
     private static Command describe(String first, String text) throws CommandException {
         List<String> words = words(text);
         if (words.isEmpty()) {
-            throw improper(first, "say what to describe; see HELP DESCRIBE");
+            throw improper(first, "specify what to describe; see HELP DESCRIBE");
         }
         return new Describe(text, words.getFirst().toLowerCase(Locale.ROOT));
     }
 
     private static Command serial(List<String> words) throws CommandException {
         if (words.isEmpty() || !words.getFirst().equalsIgnoreCase("CONSISTENCY")) {
-            throw improper("SERIAL", "it is SERIAL CONSISTENCY [level]");
+            throw improper("SERIAL", "expected SERIAL CONSISTENCY [level]");
         }
         ConsistencyLevel level = level("SERIAL CONSISTENCY", words.subList(1, words.size()));
         if (level != null && !level.isSerial()) {
-            throw improper("SERIAL CONSISTENCY", "the level is SERIAL or LOCAL_SERIAL");
+            throw improper("SERIAL CONSISTENCY", "the level must be SERIAL or LOCAL_SERIAL");
         }
         return new SerialConsistency(level);
     }
@@ -118,14 +118,19 @@ public final class CommandParser {
                         .map(Enum::name)
                         .collect(Collectors.joining(", "));
         throw improper(
-                command, "'" + String.join(" ", words) + "' is no level; there are " + levels);
+                command,
+                "'"
+                        + String.join(" ", words)
+                        + "' is not a consistency level; expected one of "
+                        + levels);
     }
 
     private static Command paging(List<String> words) throws CommandException {
         if (words.size() == 1 && words.getFirst().matches("[0-9]+")) {
             int size = number("PAGING", words.getFirst());
             if (size == 0) {
-                throw improper("PAGING", "a page has at least one row; PAGING OFF disables it");
+                throw improper(
+                        "PAGING", "the page size must be at least 1; PAGING OFF disables paging");
             }
             return new Paging(true, size);
         }
@@ -163,7 +168,7 @@ public final class CommandParser {
             try {
                 return new ShowSession(UUID.fromString(words.get(1)));
             } catch (IllegalArgumentException e) {
-                throw improper("SHOW SESSION", "'" + words.get(1) + "' is no session id");
+                throw improper("SHOW SESSION", "'" + words.get(1) + "' is not a session id");
             }
         }
         if (what.equals("REPLICAS") && (words.size() == 2 || words.size() == 3)) {
@@ -171,7 +176,7 @@ public final class CommandParser {
         }
         throw improper(
                 "SHOW",
-                "it is SHOW VERSION, SHOW HOST, SHOW SESSION id or SHOW REPLICAS token [keyspace]");
+                "expected SHOW VERSION, SHOW HOST, SHOW SESSION id or SHOW REPLICAS token [keyspace]");
     }
 
     private static Command capture(List<String> words) throws CommandException {
@@ -191,12 +196,12 @@ public final class CommandParser {
         if (words.size() == 1 && words.getFirst().matches("[0-9]+")) {
             return new History(number("HISTORY", words.getFirst()));
         }
-        throw improper("HISTORY", "'" + String.join(" ", words) + "' is no number");
+        throw improper("HISTORY", "'" + String.join(" ", words) + "' is not a number");
     }
 
     private static Command login(List<String> words) throws CommandException {
         if (words.isEmpty() || words.size() > 2) {
-            throw improper("LOGIN", "it is LOGIN user ['password']");
+            throw improper("LOGIN", "expected LOGIN user ['password']");
         }
         return new Login(
                 unquote(words.getFirst()), words.size() == 2 ? unquote(words.get(1)) : null);
@@ -204,7 +209,7 @@ public final class CommandParser {
 
     private static String string(String command, List<String> words) throws CommandException {
         if (words.size() != 1 || !words.getFirst().startsWith("'")) {
-            throw improper(command, "the file name stands in single quotes");
+            throw improper(command, "the file name must be in single quotes");
         }
         return unquote(words.getFirst());
     }

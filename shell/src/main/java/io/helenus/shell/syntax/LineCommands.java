@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/// The first words of what is for the shell. All but COPY end at the end of their line without a semicolon.
+/// The first words of the shell's own commands. All except COPY end at the end of the line, without a semicolon.
 public final class LineCommands {
     private static final Set<String> WORDS =
             Set.of(

@@ -8,8 +8,8 @@ import io.helenus.cql.StatementSplitter.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Cuts input into statements, as the parser's [StatementSplitter] does, and into commands of the
-/// shell, which also end with their line.
+/// Splits input into statements, like the parser's [StatementSplitter], and into shell commands, which also end at the
+/// end of their line.
 public final class StatementCutter {
     /// @param text with its semicolon, if it had one
     /// @param line of its beginning, counted from 0 in the input

@@ -3,9 +3,9 @@ package io.helenus.shell.text;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 
-/// What the first bytes of a text say of its encoding.
+/// The encoding of a text, as detected from its first bytes.
 ///
-/// @param markBytes of a byte order mark, which is not part of the text
+/// @param markBytes length of the byte order mark, which is not part of the text
 public record MarkedText(Charset charset, int markBytes) {
     /// How many of the first bytes are asked for.
     public static final int HEAD_BYTES = 3;

@@ -9,8 +9,8 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 
-/// Decodes text and knows where it is. Returns what has come so far, rather than waiting for more. One
-/// thread.
+/// Decodes text and tracks the current position. Returns the available characters instead of waiting for more. Not
+/// thread-safe.
 final class StrictReader extends Reader {
     private static final int BUFFER_BYTES = 8 << 10;
 
@@ -82,7 +82,7 @@ final class StrictReader extends Reader {
             hex.append("%02x".formatted(bytes.get(bytes.position() + i)));
         }
         return new UndecodableTextException(
-                "%d:%d: %s (byte %d) is not text in %s; --input-encoding says what it is in"
+                "%d:%d: %s (byte %d) is not text in %s; set the encoding with --input-encoding"
                         .formatted(line, column, hex, bytesBefore + bytes.position() + 1, charset));
     }
 

@@ -10,8 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/// Opens files of statements: those with a byte order mark by what it says, others in an encoding that
-/// is given. What is not text in it is refused, and never replaced.
+/// Opens script files, in the encoding of their byte order mark or else in a given one. Invalid bytes are rejected,
+/// never replaced.
 public final class TextFiles {
     private TextFiles() {}
 

@@ -2,8 +2,7 @@ package io.helenus.shell.text;
 
 import java.io.IOException;
 
-/// Bytes that are not text in the encoding that they were read in. The message begins with line and
-/// column.
+/// The input has bytes that are invalid in its encoding. The message begins with the line and column.
 public final class UndecodableTextException extends IOException {
     private static final long serialVersionUID = 1;
 

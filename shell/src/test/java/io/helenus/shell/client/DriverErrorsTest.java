@@ -78,7 +78,7 @@ class DriverErrorsTest {
                                 + " 'received_responses': 0, 'write_type': 'CAS'}"),
                 new Reported(
                         new DriverTimeoutException("Query timed out after PT8S"),
-                        "OperationTimedOut: no answer from 10.0.0.1:9042 within 8 s"
+                        "OperationTimedOut: no response from 10.0.0.1:9042 within 8 s"
                                 + " (--request-timeout)"),
                 new Reported(new NoNodeAvailableException(), "NoHostAvailable: lost 10.0.0.1:9042"),
                 new Reported(
@@ -121,7 +121,7 @@ class DriverErrorsTest {
                                         Map.entry(
                                                 NODE,
                                                 new AuthenticationException(endPoint, "none")))),
-                        "the server asks for a user name and a password (-u, -p)"),
+                        "the server requires a user name and a password (-u, -p)"),
                 new Unconnected(
                         target("alice"),
                         new AuthenticationException(
@@ -132,7 +132,7 @@ class DriverErrorsTest {
                 new Unconnected(
                         target(null),
                         new DriverTimeoutException("timed out"),
-                        "no answer within 7 s (--connect-timeout)"));
+                        "no response within 7 s (--connect-timeout)"));
     }
 
     private static Target target(@Nullable String username) {

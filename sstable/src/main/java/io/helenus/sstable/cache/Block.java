@@ -1,6 +1,6 @@
 package io.helenus.sstable.cache;
 
-/// The bytes of one block, checked and decompressed. Nobody writes to them once this exists.
+/// The verified and decompressed bytes of one block. They are never modified.
 public final class Block {
     /// What an entry costs beside its bytes: block, array header, key, Caffeine's node, and table slots.
     static final int OVERHEAD_BYTES = 224;

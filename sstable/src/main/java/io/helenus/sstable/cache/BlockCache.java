@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/// The node's cache of blocks. Safe for all threads; see the package for the rules.
+/// The node's block cache. Thread-safe; the package documentation has the rules.
 ///
-/// There is no loading here on purpose: who misses and may read the disk reads outside any lock of
-/// the cache and then calls [#put]. Two threads that miss the same block both read it and the first
-/// one's is kept, which costs less than making readers of other blocks wait.
+/// The cache deliberately does not load blocks. After a miss, a caller that may do I/O reads the block outside any lock
+/// of the cache and then calls [#put]. Two threads that miss the same block both read it, and the first copy is kept.
+/// That costs less than making readers of other blocks wait.
 public final class BlockCache {
 
     /// What happened so far.

@@ -1,7 +1,7 @@
 package io.helenus.sstable.cache;
 
-/// Which block: of which reader, at which offset of its file. Mutable only as long as it serves one
-/// thread as a probe for lookups; the cache makes keys of its own for what it stores.
+/// Identifies a block by its reader and its file offset. A key is mutable only while one thread uses it for lookups;
+/// the cache creates its own keys for the blocks that it stores.
 public final class BlockKey {
     private long readerId;
     private long offset;

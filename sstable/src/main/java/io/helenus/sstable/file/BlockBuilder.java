@@ -2,7 +2,7 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// Lays out the items of one block (see the package). Reused for block after block; one thread.
+/// Encodes the items of one block (format: see the package). Reusable; not thread-safe.
 final class BlockBuilder {
     /// Hint and offset.
     private static final int RESTART_BYTES = Long.BYTES + Integer.BYTES;

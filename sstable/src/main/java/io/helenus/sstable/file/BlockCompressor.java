@@ -6,12 +6,12 @@ import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4JNIFastResetCompressor;
 import org.jspecify.annotations.Nullable;
 
-/// Compresses the blocks of one file, one after another. One thread; the native memory that LZ4 works
-/// with is held until it is closed.
+/// Compresses the blocks of one file in sequence. Holds LZ4's native working memory until it is closed. Not
+/// thread-safe.
 ///
-/// What hardly gets smaller is searched less closely: when a block has saved less than an eighth, LZ4
-/// looks for repetitions at every second place of the next one. With rows of random bytes that takes a
-/// third off its time and adds 0.2 % to the file.
+/// Less effort is spent on data that barely compresses: when a block has shrunk by less than an eighth, LZ4 looks for
+/// matches only at every second position of the next one. For rows of random bytes that saves a third of its time and
+/// adds 0.2 % to the file.
 final class BlockCompressor implements AutoCloseable {
     private static final int THOROUGH = 1;
     private static final int QUICK = 2;

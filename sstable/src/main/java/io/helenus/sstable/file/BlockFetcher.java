@@ -13,8 +13,8 @@ import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.jspecify.annotations.Nullable;
 
-/// Gets blocks from cache or disk, checked. Keeps the last one; owns the buffers for reading, so it
-/// belongs to one thread and is worth keeping.
+/// Reads and verifies blocks from the cache or the disk, and keeps the last one. It owns its read buffers, so it is
+/// confined to one thread and should be reused.
 final class BlockFetcher {
     static final int READ_AHEAD_BYTES = 128 << 10;
 

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/// An open file as SSTables need it: written once from front to end by one thread, then read at
-/// positions by any number of threads. The seam at which tests let the disk fail.
+/// An open SSTable file: written once, sequentially, by one thread, and then read with positional reads by any number
+/// of threads. Tests implement it to inject disk failures.
 public interface BlockFile extends Closeable {
 
     /// For messages.

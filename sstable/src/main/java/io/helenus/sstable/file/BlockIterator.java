@@ -6,12 +6,11 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 
-/// Walks the items of one block, in either direction, and finds keys in it. Serves data blocks, index
-/// pages and the root alike. Reused for block after block; one thread; allocates nothing once its
-/// buffers have grown.
+/// Iterates over the items of one block in either direction, and seeks to keys. Used for data blocks, index pages and
+/// the root. Allocates nothing once its buffers have grown. Reusable; not thread-safe.
 ///
-/// Forward it rebuilds each key from the one before. Backward it unpacks the interval between two
-/// restarts at once and walks back through the result.
+/// Forward iteration rebuilds each key from the previous one. Reverse iteration decodes a whole restart interval at
+/// once and steps backwards through the result.
 final class BlockIterator {
     private static final int WINDOW_FIELDS = 5;
     private static final int PREFETCHED_BYTES_MAX = 4 << 10;

@@ -5,8 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-/// Compresses, checksums and writes blocks one after another, through one buffer. One thread. Does not
-/// own the file.
+/// Compresses, checksums and writes blocks sequentially, through one buffer. Does not own the file. Not thread-safe.
 final class BlockOutput implements AutoCloseable {
     private static final int BUFFER_BYTES = 128 << 10;
 

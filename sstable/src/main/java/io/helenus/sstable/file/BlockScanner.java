@@ -7,14 +7,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the blocks of a file by nothing but their checksums, from its beginning to its end. One use, one
-/// thread.
+/// Finds the blocks of a file by their checksums alone, scanning from start to end. Single-use; not thread-safe.
 ///
-/// Where a block begins is known from the end of the one before; where it ends, not: so the checksum is
-/// computed on, byte by byte, until what follows looks like a trailer and agrees with it. If none does soon,
-/// the block is damaged, and every place behind something that looks like a trailer is tried as the beginning
-/// of the next one. Only then, for what a large block is made of, the rest of the file is looked through. A
-/// checksum covers the block's offset, so what is found was written there.
+/// A block starts where the previous one ends, but its length is unknown. The scanner therefore extends the checksum
+/// byte by byte until it reaches a plausible trailer that matches. If there is none within the usual block size, the
+/// block is presumed corrupt, and every offset that follows a plausible trailer is tried as the start of the next
+/// block. Only then is the rest of the file searched, in case the block is very large. A checksum covers the block's
+/// offset, so a block that is found was written at that offset.
 final class BlockScanner {
     private static final int POLYNOMIAL = 0x82F63B78; // of CRC32C, reflected
     private static final int[] TABLE = new int[256];

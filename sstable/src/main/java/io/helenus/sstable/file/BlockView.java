@@ -4,7 +4,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.CpuCache;
 import org.jspecify.annotations.Nullable;
 
-/// Where things are in a block's bytes: items, then the restart table. Re-wrapped; one thread.
+/// Locates the items and the restart table in the bytes of a block. Reusable; not thread-safe.
 final class BlockView {
     /// In the restart count: a second table tells the last boundary before each restart.
     static final int BOUNDARIES_FLAG = 0x80000000;

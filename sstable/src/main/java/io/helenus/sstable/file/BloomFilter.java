@@ -5,8 +5,8 @@ import io.helenus.sstable.model.CpuCache;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 
-/// The bloom filter of one index page's partitions: bits, then the number of probes in the last
-/// byte. Static functions over byte arrays.
+/// The Bloom filter over the partitions of one index page: the bits, followed by one byte with the number of probes.
+/// Static functions over byte arrays.
 final class BloomFilter {
     private static final int PROBES_MAX = 30;
     private static final int PROBES_PREFETCHED = 8;

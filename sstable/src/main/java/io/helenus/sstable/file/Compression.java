@@ -10,10 +10,10 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.jspecify.annotations.Nullable;
 
-/// How a writer compresses blocks. A reader needs none: each block names its codec. Immutable.
+/// The block compression settings of a writer. A reader needs none, because each block names its codec. Immutable.
 ///
-/// Zstandard is native code only: a program that was started without leave for that
-/// (`--enable-native-access`) gets a warning of its JVM when it writes or reads a first such block.
+/// Zstandard is available only as native code. If the JVM was started without `--enable-native-access`, it prints a
+/// warning when the first such block is written or read.
 public final class Compression {
     public static final int ZSTD_LEVEL_MIN = -131_072;
     public static final int ZSTD_LEVEL_MAX = 22;

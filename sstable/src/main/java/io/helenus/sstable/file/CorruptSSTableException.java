@@ -2,7 +2,7 @@ package io.helenus.sstable.file;
 
 import java.nio.file.Path;
 
-/// Bytes on disk contradict themselves. Only reads that need these bytes fail.
+/// An SSTable is corrupt. Only reads that need the corrupt bytes fail.
 public final class CorruptSSTableException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

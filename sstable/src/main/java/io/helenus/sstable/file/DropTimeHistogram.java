@@ -3,8 +3,8 @@ package io.helenus.sstable.file;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 
-/// How many tombstones and expiring cells go at which time. Bins of one width; when there are too
-/// many of them the width doubles and neighbours join, so a sum over whole bins stays exact.
+/// A histogram of the times at which tombstones and expiring cells can be dropped. All bins have the same width. When
+/// there are too many, the width doubles and adjacent bins are merged, so a sum over whole bins stays exact.
 final class DropTimeHistogram {
     static final int BINS_MAX = 128;
     private static final int FIRST_WIDTH_SECONDS = 60;

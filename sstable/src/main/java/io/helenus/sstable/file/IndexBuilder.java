@@ -3,7 +3,7 @@ package io.helenus.sstable.file;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 
-/// Builds index pages and the root: blocks whose keys are separators. Reused; one thread.
+/// Builds index pages and the root, which are blocks whose keys are separators. Reusable; not thread-safe.
 final class IndexBuilder {
     private final BlockBuilder block = new BlockBuilder(SSTableFormat.INDEX_RESTART_INTERVAL);
     private final ByteWriter first = new ByteWriter();

@@ -12,11 +12,11 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
-/// Reads of a file that the operating system answers from its own memory, or not at all: `preadv2` with
-/// `RWF_NOWAIT` on Linux. So a thread that may not wait for a disk can still read what lies in memory.
+/// Non-blocking reads that succeed only from the operating system's page cache: `preadv2` with `RWF_NOWAIT` on Linux.
+/// They let a thread that must not wait for the disk read data that is in memory.
 ///
-/// Nothing here fails: where the system, its C library, its file system or the JVM's flags
-/// (`--enable-native-access`) do not play along, there is just nothing to be had. Stateless.
+/// No method fails. If the operating system, the C library, the file system or the JVM's flags
+/// (`--enable-native-access`) do not support the call, every read is a miss. Stateless.
 final class PageCache {
     /// What one read needs beside its target: a `struct iovec`, address and length.
     static final int VECTOR_BYTES = 2 * Long.BYTES;

@@ -5,8 +5,8 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 import java.nio.ByteBuffer;
 
-/// Where one thread's reads of single blocks put what the disk gives, before it is checked and unpacked.
-/// Cursors and points of one thread may share one: it holds nothing between two calls.
+/// One thread's buffer for the raw bytes of a block, before they are verified and decompressed. The cursors and point
+/// lookups of one thread may share it, because it holds nothing between calls.
 public final class ReadBuffer {
     private static final int BYTES_MIN = 16 << 10;
 

@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
-/// A file with a new header before its blocks and a new end behind all that it has, both in memory: index,
-/// schema, statistics and footer. Blocks stay where they are, as their checksums want it. Changes nothing.
+/// A read-only view of a damaged file with a new header and an appended index, schema, statistics and footer, all held
+/// in memory. Blocks keep their offsets, which their checksums cover. The file on disk is not modified.
 final class RebuiltFile implements BlockFile {
     private final BlockFile original;
     private final byte[] header;

@@ -7,12 +7,12 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A walk over a range of one SSTable, in either direction: it emits what is stored. Opened again and
-/// again, on whichever reader and range; one thread; allocates nothing once its buffers have grown.
+/// A cursor over a key range of one SSTable, in either direction. It emits the entries as stored. It can be reopened on
+/// any reader and range, and allocates nothing once its buffers have grown. Not thread-safe.
 ///
-/// Opening does no I/O, the first [#next] does. At the end, before and after are the deletion in
-/// force between the last item and the end of the range: a range without any item may still lie in a
-/// deletion. Does not pin the reader; whoever opens it does.
+/// Opening does no I/O; the first [#next] does. At the end, the before and after deletions are the deletion in force
+/// between the last item and the end of the range, because even an empty range may be covered by one. The cursor does
+/// not pin the reader; the caller must.
 public final class SSTableCursor implements RowCursor {
     public static final int READ_AHEAD_BYTES_MAX = BlockFetcher.READ_AHEAD_BYTES;
 

@@ -3,7 +3,8 @@ package io.helenus.sstable.file;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/// Where SSTables live. Publishing (rename, manifest) and deleting are the table store's business.
+/// The file system that holds SSTables. The table store is responsible for publishing (rename, manifest) and deleting
+/// them.
 public interface SSTableFiles {
 
     /// Creates a file that must not exist yet, for writing.

@@ -6,7 +6,7 @@ import io.helenus.sstable.model.RowKeys;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/// What a file says about its whole content: the statistics section, decoded. Immutable.
+/// The decoded statistics section of an SSTable. Immutable.
 public final class SSTableMetadata {
     private static final int FIXED_BYTES = 20 * Long.BYTES;
 

@@ -1,14 +1,13 @@
 package io.helenus.sstable.file;
 
-/// How to write an SSTable. A reader needs none of this.
+/// The options for writing an SSTable. A reader needs none of them.
 ///
 /// @param blockBytes size at which a data block is closed, before compression
 /// @param indexPageBytes size at which an index page is closed, before compression
-/// @param restartInterval items of a data block between two whole keys
+/// @param restartInterval items of a data block between two full keys
 /// @param compression of data blocks and index pages
-/// @param filterFpChance wanted share of absent partitions that the bloom filter lets through, in
-///     (0, 1]; 1 writes no filter
-/// @param repairedAt when repair last vouched for the content, 0 for never
+/// @param filterFpChance target false positive rate of the Bloom filter, in (0, 1]; 1 writes no filter
+/// @param repairedAt when the content was last repaired, 0 for never
 public record SSTableOptions(
         int blockBytes,
         int indexPageBytes,

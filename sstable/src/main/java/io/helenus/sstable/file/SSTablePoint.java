@@ -5,8 +5,8 @@ import io.helenus.sstable.model.RowCursor.Kind;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
 
-/// Looks single keys up, without a cursor: bloom filter, index page, block, binary search. Kept and
-/// used for any reader; one thread; a lookup that the cache answers allocates nothing.
+/// Looks up single keys without a cursor: Bloom filter, index page, data block, binary search. Reusable for any reader;
+/// not thread-safe. A lookup that hits the cache allocates nothing.
 public final class SSTablePoint {
     private final BlockFetcher fetcher;
     private final BlockFetcher dataFetcher;

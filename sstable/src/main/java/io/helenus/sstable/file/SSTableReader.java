@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// An open SSTable. Any thread may read it, each with a [SSTableCursor] or [SSTablePoint] of its own.
+/// An open SSTable. Any thread may read it, with its own [SSTableCursor] or [SSTablePoint].
 ///
-/// Opening reads footer and statistics. The root of the index is read by the first use and kept; all
-/// other blocks come and go through the cache. Counted: whoever pins the file (a View) retains and
-/// releases it, and the last one out closes it. Closing deletes nothing.
+/// Opening reads the footer and the statistics. The index root is read on first use and kept; all other blocks go
+/// through the cache. The reader is reference-counted: a user that pins the file (a View) retains and releases it, and
+/// the last release closes it. Closing does not delete the file.
 public final class SSTableReader implements AutoCloseable {
     private final BlockFile file;
     private final BlockCache cache;

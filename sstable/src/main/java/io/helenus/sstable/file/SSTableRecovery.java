@@ -20,13 +20,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Opens a file whose header, index, schema or footer is damaged: looks for its blocks without them, and
-/// makes an index of those that are sound. All data blocks can then be read; where one is lost, the
-/// index leads to what is there instead, and a reader meets the damage that [#damage] names. Keeps the
-/// index in memory, and changes nothing on disk. One use, one thread.
+/// Opens a file whose header, index, schema or footer is corrupt, by scanning for its blocks and building an index of
+/// the intact ones. All intact data blocks can then be read. Where a block is lost, the index points to the corrupt
+/// bytes, so a read of that range fails with the corruption that [#damage] reports. The index is kept in memory, and
+/// the file is not modified. Single-use; not thread-safe.
 ///
-/// What the blocks are follows from what is in them: an index page names blocks that were found, a data
-/// block has row keys in their order.
+/// The type of a block is inferred from its content: an index page refers to blocks that were found, and a data block
+/// holds row keys in order.
 public final class SSTableRecovery {
     private final SSTableFiles files;
     private final Path path;
@@ -107,7 +107,7 @@ public final class SSTableRecovery {
         }
         holes.removeIf(hole -> !heldData(hole));
         if (blocks.isEmpty()) {
-            throw new CorruptSSTableException(path, 0, "no block of data can be read");
+            throw new CorruptSSTableException(path, 0, "no data block can be read");
         }
         byte[] header = schema == null ? otherSchema : schema;
         if (header == null) {

@@ -9,10 +9,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads every byte of a file from disk, past the cache, and checks what can be checked: checksums,
-/// that the parts fill the file without gaps, key order, separators, restart tables, deletions in
-/// force, filters, values, and that the statistics are those of the content. Goes on after damage.
-/// One use, one thread.
+/// Reads a whole file from disk, bypassing the cache, and verifies it: checksums, that the parts fill the file without
+/// gaps, key order, separators, restart tables, deletions in force, filters, values, and that the statistics match the
+/// content. Continues after finding corruption. Single-use; not thread-safe.
 public final class SSTableVerifier {
 
     /// What was seen.
@@ -225,7 +224,7 @@ public final class SSTableVerifier {
                 timestamp = page.childTimestamp;
                 time = page.childTime;
             } else if (timestamp != page.childTimestamp || time != page.childTime) {
-                throw corrupt(offset, "the index names another deletion at the block's start");
+                throw corrupt(offset, "the index has a different deletion at the block's start");
             }
             data.reset(timestamp, time);
             verifyItems(offset, separator, nextSeparator);
@@ -236,7 +235,7 @@ public final class SSTableVerifier {
 
     private void verifyItems(long offset, byte[] separator, byte @Nullable [] nextSeparator) {
         if (knowsLast && compareLast(separator) >= 0) {
-            throw corrupt(offset, "the separator is not after the block before");
+            throw corrupt(offset, "the separator is not after the previous block");
         }
         int restarts = 0;
         int lastBoundary = -1;
@@ -265,7 +264,7 @@ public final class SSTableVerifier {
             itemAt = data.nextItemAt();
         }
         if (first || restarts != data.view.restartCount) {
-            throw corrupt(offset, "%d restarts were met".formatted(restarts));
+            throw corrupt(offset, "%d restarts were found".formatted(restarts));
         }
         if (nextSeparator != null && compareLast(nextSeparator) >= 0) {
             throw corrupt(offset, "the block goes beyond the next separator");

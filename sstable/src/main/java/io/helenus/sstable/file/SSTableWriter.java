@@ -8,11 +8,11 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
-/// Writes one SSTable from items in key order. One thread. Memory is bounded by the block, page and
-/// filter sizes, except for the root of the index: some 40 bytes for every few megabytes of data.
+/// Writes one SSTable from items in key order. Not thread-safe. Memory is bounded by the block, page and filter sizes,
+/// except for the index root, which takes about 40 bytes for every few megabytes of data.
 ///
-/// Takes the file over and closes it. After any exception only [#abort] makes sense; removing the
-/// file, and publishing a finished one, is the caller's business.
+/// Takes ownership of the file and closes it. After any exception, only [#abort] may be called. The caller is
+/// responsible for deleting the file, or for publishing a finished one.
 public final class SSTableWriter implements AutoCloseable {
     private static final int SMALL_BLOCK_BYTES_MIN = 4 << 10;
     private static final int SMALL_BLOCK_PARTITIONS_MIN = 16;

@@ -2,8 +2,8 @@ package io.helenus.sstable.file;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// Snappy blocks over byte arrays. A block is the plain length, 7 bits a byte from the lowest on, then
-/// elements that begin with a tag:
+/// The Snappy block format over byte arrays. A block is the uncompressed length as a varint (7 bits per byte, lowest
+/// first), followed by elements that each begin with a tag:
 ///
 /// | low 2 bits of the tag | high 6 bits | then |
 /// |---|---|---|
@@ -11,7 +11,7 @@ import io.helenus.sstable.model.ByteWriter;
 /// | 1 | 3 bits of the distance's high end, 3 bits of length − 4 | 1 byte of distance |
 /// | 2, 3 | length − 1 of a copy | 2 or 4 bytes of distance |
 ///
-/// Numbers of several bytes are little-endian; a distance goes back in the plain bytes. Stateless.
+/// Multi-byte numbers are little-endian, and a distance counts back in the uncompressed bytes. Stateless.
 public final class Snappy {
     /// A copy of 64 bytes takes 3: nothing grows more than this when it is decompressed.
     public static final int RATIO_MAX = 22;

@@ -6,8 +6,8 @@ import io.helenus.sstable.model.CounterShards;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 
-/// Sums up what is in a file while its items pass by in order. Parses values just far enough, and
-/// refuses one that is not laid out as the model says. One thread, allocation-free per item.
+/// Accumulates the statistics of a file from its items, in key order. Parses values only as far as needed, and rejects
+/// one that does not match the data model. Allocates nothing per item. Not thread-safe.
 final class StatisticsCollector {
     private long minTimestamp = Long.MAX_VALUE;
     private long maxTimestamp = Long.MIN_VALUE;

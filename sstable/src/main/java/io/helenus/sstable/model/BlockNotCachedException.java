@@ -1,7 +1,8 @@
 package io.helenus.sstable.model;
 
-/// A cursor that may not do I/O met a block that is not in memory, or one whose steps are counted has
-/// gone all of them. The request starts again on a thread that has time. One instance without a stack trace, as this is an expected turn.
+/// A cursor that must not do I/O needs a block that is not in memory, or a cursor with a step limit has reached it. The
+/// request is restarted on a thread that may block. This is expected control flow, so there is a single instance
+/// without a stack trace.
 public final class BlockNotCachedException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

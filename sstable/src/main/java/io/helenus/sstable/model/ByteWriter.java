@@ -6,8 +6,8 @@ import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// A growing byte array that is written at its end and reused. All integers are big-endian.
-/// Belongs to one thread; [#array] changes when it grows.
+/// A reusable, growing byte buffer that is appended to. All integers are big-endian. [#array] changes when the buffer
+/// grows. Not thread-safe.
 public final class ByteWriter {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);

@@ -1,6 +1,6 @@
 package io.helenus.sstable.model;
 
-/// One cell, read from a row's or an element's value. Re-read for every cell; one thread.
+/// A view of one cell in the value of a row or an element. Reusable; not thread-safe.
 public final class CellView {
     int columnId;
     int flags;

@@ -2,11 +2,11 @@ package io.helenus.sstable.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// Unites two versions of a counter, or takes out of one what a deletion shadows. Of each node the later
-/// shard stays. As in Apache Cassandra (`Cells.resolveCounter`), the deletion of a counter wins over what
-/// was counted, whatever the timestamps; what was counted after it is kept, hidden, so that it makes no
-/// difference whether the deletion of the row, which ends both, is met before them or after. For that each
-/// shard has a timestamp of its own, too. Reused, allocation-free; one thread.
+/// Merges two versions of a counter, or removes the part of one that a deletion shadows. For each node, the later shard
+/// wins. As in Apache Cassandra (`Cells.resolveCounter`), a counter tombstone wins over all increments, whatever their
+/// timestamps. Increments after the tombstone are retained but hidden, so that the result is the same whether a row
+/// deletion, which ends both, is merged before or after them. Each shard has its own timestamp for this purpose.
+/// Reusable and allocation-free; not thread-safe.
 final class CounterReconciler {
     private static final byte[] NOTHING = {};
 

@@ -3,8 +3,7 @@ package io.helenus.sstable.model;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Layout of what nodes have counted of a counter: a list of shards, one for each node, in order of the
-/// nodes' ids. See the package.
+/// The layout of a counter's shards: one for each node that has updated it, ordered by host id. See the package.
 public final class CounterShards {
     static final int CLOCK_AT = 2 * Long.BYTES;
     static final int TIMESTAMP_AT = CLOCK_AT + Long.BYTES;

@@ -3,8 +3,8 @@ package io.helenus.sstable.model;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/// Which cells are gone with the columns that a table has dropped: those that are not newer than the drop,
-/// also in a column that the table has again. Immutable; asked for each cell that is read or compacted.
+/// Identifies the cells of a table's dropped columns: those that are not newer than the drop, even if the column was
+/// added again. Consulted for each cell that is read or compacted. Immutable.
 public final class DroppedCells {
     /// Of a column that was never dropped, instead of a timestamp.
     public static final long NOTHING = Long.MIN_VALUE;

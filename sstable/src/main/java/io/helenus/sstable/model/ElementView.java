@@ -1,6 +1,6 @@
 package io.helenus.sstable.model;
 
-/// The value of an element or of a column header, read in place. Re-wrapped; one thread.
+/// A view of the value of an element or a column header, read in place. Reusable; not thread-safe.
 public final class ElementView {
     private final CellView cell = new CellView();
     private int suffixLength;

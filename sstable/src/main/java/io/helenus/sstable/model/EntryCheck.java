@@ -2,8 +2,8 @@ package io.helenus.sstable.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// Reads an entry's value to its last byte, so that reading it later cannot fail: for what comes from
-/// outside, or was written by another release. Reused; one thread.
+/// Validates an entry's value to its last byte, so that later reads of it cannot fail. Used for data that comes from
+/// outside the node or was written by another release. Reusable; not thread-safe.
 public final class EntryCheck {
     private final RowView row = new RowView();
     private final CellView cell = new CellView();

@@ -2,8 +2,8 @@ package io.helenus.sstable.model;
 
 import java.util.Arrays;
 
-/// Whether two values say the same, however they are written: the base timestamp of a row is free, for one.
-/// Reused; one thread.
+/// Compares two entry values by meaning, not by encoding: for example, a row's base timestamp is arbitrary. Reusable;
+/// not thread-safe.
 public final class EntryEquality {
     private final RowView left = new RowView();
     private final RowView right = new RowView();

@@ -1,7 +1,6 @@
 package io.helenus.sstable.model;
 
-/// A cursor that shows what another one does, but for what it leaves out or shortens. One thread; owns
-/// its source and closes it.
+/// The base of cursors that omit or trim the items of a source cursor. Owns the source and closes it. Not thread-safe.
 abstract class FilterCursor implements RowCursor {
     private static final byte[] NOTHING = new byte[0];
 

@@ -2,8 +2,9 @@ package io.helenus.sstable.model;
 
 import java.util.Arrays;
 
-/// Finds the values of the wanted cells in a live row entry, and nothing else. It is the fast path of [RowReader] for
-/// tables without multi-cell columns, and declines what it cannot decide from the cells alone. Reused; one thread.
+/// Finds the values of the selected cells in a live row entry, and nothing else. It is the fast path of [RowReader] for
+/// tables without multi-cell columns, and declines rows that it cannot resolve from the cells alone. Reusable; not
+/// thread-safe.
 public final class LiveRowReader {
     private static final long NO_VALUE = -1;
 

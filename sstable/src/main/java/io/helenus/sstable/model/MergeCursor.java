@@ -2,13 +2,13 @@ package io.helenus.sstable.model;
 
 import org.jspecify.annotations.Nullable;
 
-/// Several cursors in the same direction as one: entries with the same key are reconciled, and what
-/// the merged range deletions shadow is left out. Forward, so are the elements that the deletion of
-/// their row or column shadows, even if those stand in another source.
+/// Merges several cursors that run in the same direction. Entries with the same key are reconciled, and entries
+/// shadowed by the merged range deletions are omitted. A forward merge also omits elements shadowed by a row or column
+/// deletion, even one from another source.
 ///
-/// Sources wait in an array that is sorted by their current key, so a run of items from one source costs one
-/// comparison each, and none once the others have ended. Reusable: [#open] starts over, and nothing is allocated once
-/// the buffers have grown. Owned by one thread; owns its sources and closes them.
+/// The sources are kept in an array sorted by their current key, so a run of items from one source costs one comparison
+/// each, and none once the others are exhausted. [#open] resets the cursor for reuse, and nothing is allocated once the
+/// buffers have grown. Owns its sources and closes them. Not thread-safe.
 public final class MergeCursor implements RowCursor {
     /// A source and its current item.
     private static final class Source extends CursorItem {

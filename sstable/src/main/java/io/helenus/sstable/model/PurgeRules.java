@@ -1,6 +1,6 @@
 package io.helenus.sstable.model;
 
-/// What compaction may drop although nothing in its input shadows it.
+/// Decides what a compaction may purge although nothing in its input shadows it.
 public interface PurgeRules {
     /// The present: what expires before it has expired.
     long nowSeconds();

@@ -1,7 +1,7 @@
 package io.helenus.sstable.model;
 
-/// A cursor without what [PurgeRules] let go. Its source has been merged, so what is purged here has done its
-/// work on what it was merged with.
+/// A cursor that omits what [PurgeRules] allow to be purged. Its source is already merged, so a purged tombstone has
+/// been applied to the other inputs.
 public final class PurgingCursor extends FilterCursor {
     private final PurgeRules rules;
     private final RowPurger purger = new RowPurger();

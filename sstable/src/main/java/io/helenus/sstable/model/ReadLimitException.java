@@ -1,7 +1,7 @@
 package io.helenus.sstable.model;
 
-/// A read has looked at more than it may; [ReadTally] knows of what. One instance without a stack
-/// trace: it describes a request, not a place in our code.
+/// A read has exceeded one of its limits; [ReadTally] records which. There is a single instance without a stack trace,
+/// because the cause is the request and not the code.
 public final class ReadLimitException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

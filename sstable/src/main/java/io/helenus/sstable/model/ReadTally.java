@@ -1,11 +1,11 @@
 package io.helenus.sstable.model;
 
-/// What a read has looked at, and how much of it is allowed. Counts as Apache Cassandra 5.0 does:
+/// Counts what a read has scanned, and holds its limits. It counts as Apache Cassandra 5.0 does:
 ///
-/// - a tombstone is a cell that is deleted or has expired, a row without such cells that is deleted as a
-///   whole, and a bound of a range deletion; not the deletion of a whole partition;
-/// - what was deleted longer ago than gc_grace is left out, as are cells that something newer shadows;
-/// - bytes are those of the rows' keys and values, live or not, as they are stored.
+/// - a tombstone is a deleted or expired cell, a row deletion in a row without such cells, or a bound of a range
+///   deletion, but not a partition deletion;
+/// - deletions older than gc_grace are not counted, nor are shadowed cells;
+/// - bytes are the stored sizes of the rows' keys and values, live or not.
 ///
 /// Belongs to a [RowReader] and its thread.
 public final class ReadTally {

@@ -1,20 +1,19 @@
 package io.helenus.sstable.model;
 
-/// A walk over entries in key order, or in reverse; the one shape in which memtables, SSTables,
-/// merges, compaction and reads are ordered. Synchronous, pulled by one thread; a step allocates
-/// nothing. Keys and values are slices that stay valid until the next call.
+/// A cursor over entries in forward or reverse key order: the common interface of memtables, SSTables, merges,
+/// compaction and reads. It is synchronous and pulled by one thread, and a step allocates nothing. Keys and values are
+/// slices that stay valid until the next call.
 ///
-/// Range deletions appear as [Kind#BOUNDARY] items: the key is the bound, and the deletion in force
-/// changes there. Everywhere else [#beforeTimestamp] equals [#afterTimestamp] and is the deletion
-/// that covers the current entry *as this source knows it*. "Before" and "after" are in the direction
-/// of travel. A cursor that starts inside a deletion emits no boundary for it: its first item already
-/// carries the deletion; one that ends inside of a deletion says so at [Kind#END], even if there was no
-/// item at all. An entry and a boundary never have the same key. Where several deletions are in force, that
-/// with the greatest timestamp is shown, with the latest deletion time of all.
+/// Range deletions appear as [Kind#BOUNDARY] items: the key is the bound, and the deletion in force changes there. For
+/// all other items [#beforeTimestamp] equals [#afterTimestamp], and is the deletion that covers the current entry *in
+/// this source*. "Before" and "after" refer to the direction of iteration. A cursor that starts inside a deletion emits
+/// no boundary for it, because its first item already carries the deletion. A cursor that ends inside a deletion
+/// reports it at [Kind#END], even if it emitted no item. An entry and a boundary never have the same key. Where
+/// deletions overlap, the cursor reports the greatest timestamp and the latest deletion time among them.
 ///
-/// A forward cursor never emits an entry that its own deletions shadow, except that memtable and
-/// SSTable cursors may (they emit what is stored); the merging cursor does not. A reverse cursor meets the
-/// elements of a row before the row and its deletion, so the row reader applies those.
+/// A forward cursor never emits an entry that its own deletions shadow, with the exception of memtable and SSTable
+/// cursors, which emit what is stored; the merging cursor removes such entries. A reverse cursor reaches the elements
+/// of a row before the row and its deletion, so the row reader applies those deletions.
 public interface RowCursor extends AutoCloseable {
 
     /// No deletion. Older than any timestamp.

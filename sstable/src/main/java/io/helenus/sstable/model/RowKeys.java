@@ -2,7 +2,7 @@ package io.helenus.sstable.model;
 
 import java.util.Arrays;
 
-/// The layout of row keys (see the package) and the only order there is.
+/// The layout of row keys (see the package) and their order, which is the only order that storage uses.
 public final class RowKeys {
     public static final int TOKEN_BYTES = Long.BYTES;
 

@@ -2,9 +2,9 @@ package io.helenus.sstable.model;
 
 import io.helenus.sstable.model.RowReconciler.Remains;
 
-/// Takes out of one entry what [PurgeRules] let go, and makes tombstones of cells that have expired.
-/// As Cassandra does: such a tombstone is as old as the cell, so it was deleted when it was written;
-/// a row's own expired liveness stays until it may be purged. Reused, allocation-free; one thread.
+/// Removes from one entry what [PurgeRules] allow to be purged, and converts expired cells to tombstones. As in
+/// Cassandra, the deletion time of such a tombstone is the time at which the cell was written, and a row's expired
+/// liveness is kept until it may be purged. Reusable and allocation-free; not thread-safe.
 public final class RowPurger {
     private final RowView row = new RowView();
     private final ElementView element = new ElementView();

@@ -3,16 +3,15 @@ package io.helenus.sstable.model;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Groups the entries of a merged cursor into rows and finds the wanted columns in each: simple cells
-/// by slot, multi-cell columns as lists of elements in path order. Applies the deletions of rows and
-/// columns, in both directions. Reusable and allocation-free once grown; owned by one thread. Does not
-/// own the cursor.
+/// Groups the entries of a merged cursor into rows and finds the selected columns in each: simple cells by slot,
+/// multi-cell columns as lists of elements in path order. Applies row and column deletions in both directions.
+/// Allocates nothing once its buffers have grown. Does not own the cursor. Reusable; not thread-safe.
 ///
-/// A slot is the caller's number for a column; which column id has which slot is given at
-/// [#open]. What a slot holds is valid until the next row.
+/// A slot is the caller's index for a column; [#open] takes the mapping from column ids to slots. The content of a slot
+/// is valid until the next row.
 ///
-/// The entries may be older than the schema that they are read under. What a dropped column left behind
-/// is passed over: it has no value, and no row lives by it.
+/// Entries may be older than the schema with which they are read. The cells of dropped columns are skipped: they have
+/// no value and do not keep a row alive.
 public final class RowReader {
     /// Instead of a slot: a column that is not wanted, and one that the table no longer has.
     public static final int UNWANTED = -1;

@@ -2,9 +2,9 @@ package io.helenus.sstable.model;
 
 import java.util.Arrays;
 
-/// Makes one version out of two of the same entry, and removes what a deletion shadows. Commutative,
-/// associative and idempotent, so it does not matter which replica, file or thread merges what first.
-/// Reused and allocation-free; one thread.
+/// Merges two versions of the same entry, and removes what a deletion shadows. The merge is commutative, associative
+/// and idempotent, so the order in which replicas, files and threads merge does not matter. Reusable and
+/// allocation-free; not thread-safe.
 public final class RowReconciler {
     /// What [#dropShadowed] found.
     public enum Remains {

@@ -5,7 +5,7 @@ import static io.helenus.sstable.model.Cells.ROW_LIVENESS;
 import static io.helenus.sstable.model.Cells.ROW_LIVENESS_EXPIRES;
 import static io.helenus.sstable.model.Cells.ROW_SPELLING;
 
-/// The value of a row entry, read in place. Re-wrapped for every row; one thread.
+/// A view of the value of a row entry, read in place. Reusable; not thread-safe.
 public final class RowView {
     private static final byte[] NOTHING = new byte[0];
 

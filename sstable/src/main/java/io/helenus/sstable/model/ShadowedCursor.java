@@ -1,10 +1,10 @@
 package io.helenus.sstable.model;
 
-/// A forward cursor without what another one's deletions shadow, and on demand without the cells that
-/// it overwrites. Nothing of the other one is shown: it stays where it is, and goes on deleting.
+/// A forward cursor that omits what the deletions of a second cursor shadow, and optionally the cells that the second
+/// cursor overwrites. It emits nothing from the second cursor, whose data stays in place and continues to shadow.
 ///
-/// Of two equal deletions neither takes the other away, as two cursors may read each other's sources at
-/// the same time. What the source's own deletion shadows is not in the source any more.
+/// Equal deletions do not remove each other, because two such cursors may read each other's sources concurrently. The
+/// source must already omit what its own deletions shadow.
 public final class ShadowedCursor extends FilterCursor {
     private final RowCursor newer;
     private final boolean overwritten;

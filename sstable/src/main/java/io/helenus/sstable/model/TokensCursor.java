@@ -1,7 +1,7 @@
 package io.helenus.sstable.model;
 
-/// A forward cursor without the partitions whose tokens lie outside of some ranges. Partitions are
-/// whole, and so are the deletions in them.
+/// A forward cursor that omits partitions whose tokens are outside the given ranges. It never splits a partition or its
+/// deletions.
 public final class TokensCursor extends FilterCursor {
     private final long[] first;
     private final long[] last;

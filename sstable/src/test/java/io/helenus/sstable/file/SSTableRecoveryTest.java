@@ -139,6 +139,6 @@ class SSTableRecoveryTest {
         new Random(1).nextBytes(noise);
         assertThatThrownBy(() -> recover(noise))
                 .isInstanceOf(CorruptSSTableException.class)
-                .hasMessageContaining("no block of data can be read");
+                .hasMessageContaining("no data block can be read");
     }
 }

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 final class UnwelcomePeersTest {
     private static final String CLUSTER = "unwelcoming";
-    private static final String PARTITIONERS = "its partitioner is %s, here it is %s";
+    private static final String PARTITIONERS = "its partitioner is %s, but this node's is %s";
     private static final String OURS = "org.apache.cassandra.dht.Murmur3Partitioner";
     private static final int PATIENCE_MILLIS = 120_000;
 

@@ -2,7 +2,7 @@ package io.helenus.engine.index.vector;
 
 import java.util.Arrays;
 
-/// The places of the vectors that are nearest so far, as many as are wanted. One thread.
+/// Keeps the positions of the nearest vectors found so far, up to the requested number. Not thread-safe.
 public final class Candidates {
     private final int max;
     private float[] near;

@@ -11,7 +11,7 @@ import io.github.jbellis.jvector.vector.types.VectorFloat;
 import java.io.IOException;
 import java.util.Arrays;
 
-/// Links the vectors of a set, some at a time, which different threads may do one after the other.
+/// Builds the graph of a vector set in steps, which are sequential but may run on different threads.
 public final class GraphBuild implements AutoCloseable {
     static {
         QuietJVector.prepare();

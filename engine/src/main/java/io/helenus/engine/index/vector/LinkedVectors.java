@@ -7,7 +7,7 @@ import io.github.jbellis.jvector.util.Bits;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// A graph as JVector searches it. One thread.
+/// Adapts a graph to JVector's search interface. Not thread-safe.
 @SuppressWarnings("deprecation") // it asks for all that there is
 final class LinkedVectors implements ImmutableGraphIndex, ImmutableGraphIndex.View {
     private final VectorGraph graph;

@@ -3,8 +3,8 @@ package io.helenus.engine.index.vector;
 import java.util.Arrays;
 import java.util.BitSet;
 
-/// Links the vectors of a graph that no links lead to: those far from all others, which these have nearer ones than.
-/// One thread, once.
+/// Links the unreachable vectors of a graph: outliers that no other vector chose as a neighbour. Single-use; not
+/// thread-safe.
 final class LostVectors {
     private final VectorSet set;
     private final VectorGraph graph;

@@ -3,7 +3,8 @@ package io.helenus.engine.index.vector;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/// Has JVector not recommend a module on standard error that it does not need here: codes are compared by ourselves.
+/// Suppresses JVector's recommendation of a module on standard error. The module is not needed, because Helenus
+/// compares the quantized vectors itself.
 final class QuietJVector {
     /// Held, as loggers that nobody holds forget what they were told.
     private static final Logger LOGGER =

@@ -4,8 +4,8 @@ import io.helenus.engine.schema.IndexSchema;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Locale;
 
-/// How near two vectors of floats are to each other; more is nearer. Named by the option `similarity_function` of an
-/// index on vectors.
+/// The similarity of two float vectors; a higher value means nearer. Selected by the option `similarity_function` of a
+/// vector index.
 public enum Similarity {
     COSINE,
     EUCLIDEAN,

@@ -2,7 +2,7 @@ package io.helenus.engine.index.vector;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// Vectors as codes; see the package for the layout. Immutable.
+/// Quantizes vectors into codes (format: see the package). Immutable.
 public final class VectorCode {
     static final int STEP_AT = Float.BYTES;
     static final int SUM_AT = 2 * Float.BYTES;

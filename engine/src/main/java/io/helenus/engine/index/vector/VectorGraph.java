@@ -8,7 +8,8 @@ import io.github.jbellis.jvector.util.Bits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/// A graph over the vectors of a set, each with links to some that are near and to some that lead far. Immutable.
+/// A search graph over a vector set, in which each vector has links to near neighbours and some long-range links.
+/// Immutable.
 public final class VectorGraph {
     static {
         QuietJVector.prepare();

@@ -4,7 +4,7 @@ import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The codes of many vectors in memory, in the order of their places. Filled by one thread, then read by any.
+/// The codes of many vectors in memory, in position order. One thread fills it, and then any thread may read it.
 public final class VectorSet {
     private static final int PLACE_BYTES = 32; // of most
     private static final int LONG_PLACE_BYTES = 256;

@@ -2,10 +2,10 @@ package io.helenus.engine.index.vector;
 
 import io.helenus.sstable.model.ByteWriter;
 
-/// A vector that others are compared with, code by code. Immutable.
+/// A query vector, which is compared with the codes of other vectors. Immutable.
 ///
-/// Four digits are multiplied and summed by one multiplication of 64 bits: with 16 bits for each, and those of one
-/// factor in reverse, the upper 16 bits of the product are the sum, as nothing below them can carry.
+/// One 64-bit multiplication computes the dot product of four digits. Each digit takes 16 bits, and the digits of one
+/// factor are reversed. The upper 16 bits of the product are then the sum, because the lower bits cannot carry.
 public final class WantedVector {
     private static final long EVERY_OTHER = 0x00ff_00ff_00ff_00ffL;
     private static final int LANE_BITS = 16;

@@ -101,7 +101,7 @@ final class SinceClause {
         try {
             return NativeType.TIMESTAMP.parseLiteral(LiteralKind.STRING, text);
         } catch (InvalidValueException e) {
-            throw FeedPosition.invalid("'%s' is text, but no timestamp".formatted(text));
+            throw FeedPosition.invalid("'%s' is text, but not a timestamp".formatted(text));
         }
     }
 }

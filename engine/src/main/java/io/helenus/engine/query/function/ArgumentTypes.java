@@ -4,7 +4,7 @@ import io.helenus.cql.ast.Term;
 import io.helenus.engine.types.CqlType;
 import org.jspecify.annotations.Nullable;
 
-/// What overload resolution needs to know about the arguments of a call.
+/// The argument types of a call, as overload resolution needs them.
 public interface ArgumentTypes {
     /// The term as error messages show it.
     String text(Term term);

@@ -8,7 +8,7 @@ import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.NativeType;
 import java.util.List;
 
-/// `int_as_blob`, `blob_as_int` and the like: the same bytes as another type.
+/// `int_as_blob`, `blob_as_int` and similar functions, which reinterpret the same bytes as another type.
 final class BlobFunctions {
     private BlobFunctions() {}
 

@@ -12,8 +12,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// `CAST(value AS type)`: numbers to numbers, times to times, and anything simple to text. There is a function
-/// for each type that something can be cast to, with an overload for each type that it takes.
+/// `CAST(value AS type)`: between numeric types, between time types, and from any simple type to text. There is one
+/// function for each target type, with an overload for each source type.
 final class CastFunctions {
     private static final List<NativeType> TEXTUAL =
             List.of(
@@ -126,7 +126,8 @@ final class CastFunctions {
                 default -> BigDecimal.valueOf(Numbers.toLong(from, value));
             };
         } catch (NumberFormatException e) {
-            throw CqlException.invalid("%s is no decimal".formatted(Numbers.toDouble(from, value)));
+            throw CqlException.invalid(
+                    "%s cannot be converted to a decimal".formatted(Numbers.toDouble(from, value)));
         }
     }
 }

@@ -11,7 +11,7 @@ import io.helenus.engine.types.SetType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 
-/// Keys and values of maps; count, least, greatest, sum and average of the elements of a collection.
+/// The collection functions: keys and values of a map, and count, minimum, maximum, sum and average of the elements.
 final class CollectionFunctions {
     private CollectionFunctions() {}
 

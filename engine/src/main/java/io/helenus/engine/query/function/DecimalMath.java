@@ -5,8 +5,8 @@ import java.math.BigInteger;
 import java.math.MathContext;
 import java.math.RoundingMode;
 
-/// Arithmetic on decimals with the precision of Apache Cassandra, and a bound on the digits that a result may
-/// have: `1E+1000000000` is short to write, and a gigabyte to divide by 3.
+/// Decimal arithmetic with the precision of Apache Cassandra and a limit on the digits of a result: `1E+1000000000` is
+/// a short literal, but dividing it by 3 would take a gigabyte.
 final class DecimalMath {
     /// What sums and products are rounded to.
     private static final MathContext PRECISION = new MathContext(10_000);

@@ -12,9 +12,8 @@ import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
 
-/// `floor(time, duration [, start])`: the last of the times that lie whole durations after the start which is not
-/// later than the first argument. Days have 24 hours; the start is 1970-01-01 where none is given. A `time` of day
-/// has no start.
+/// `floor(time, duration [, start])`: rounds the first argument down to the start plus a whole multiple of the
+/// duration. Days have 24 hours, and the default start is 1970-01-01. A `time` of day takes no start.
 final class FloorFunction implements ScalarFunction {
     private static final long NANOS_PER_MILLI = 1_000_000L;
     private static final long MILLIS_PER_DAY = 86_400_000L;

@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Functions by their names, while they are gathered. Most have two names: that of Apache Cassandra 5.0,
-/// and the older one that applications still send.
+/// Collects functions by name. Most have two names: that of Apache Cassandra 5.0, and an older one that applications
+/// still use.
 final class FunctionTable {
     private final Map<String, List<ScalarFunction>> functions = new HashMap<>();
     private final Map<String, GenericFunction> generic = new HashMap<>();

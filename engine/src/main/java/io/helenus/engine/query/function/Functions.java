@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The scalar functions that a statement may call: the built-in ones, `token` of the statement's table, and
-/// what operators and `CAST` stand for. Chooses between overloads as Apache Cassandra does.
+/// The scalar functions that a statement may call: the built-in ones, `token` of the statement's table, and the
+/// functions behind operators and `CAST`. Resolves overloads as Apache Cassandra does.
 public final class Functions {
     private static final String AGGREGATE_AS_VALUE =
             "Aggregation function are not supported in the where clause";

@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Functions of arguments whose types are too many to be listed: the one that a call needs is made for it.
+/// A function with too many possible argument types to list as overloads. The overload that a call needs is created on
+/// demand.
 ///
-/// @param optional how many of the last parameters may be left out
+/// @param optional how many trailing parameters may be omitted
 record GenericFunction(List<Parameter> parameters, int optional, Maker maker) {
     /// Makes the function for known types of its arguments.
     @FunctionalInterface

@@ -12,7 +12,8 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// Functions that hide a value or a part of it. Nulls stay nulls, but for `mask_default` and `mask_replace`.
+/// The masking functions, which hide a value or part of it. Null stays null, except with `mask_default` and
+/// `mask_replace`.
 public final class MaskFunctions {
     private static final Parameter TEXT =
             Parameter.of("[text|varchar|ascii]", NativeType.TEXT, NativeType.ASCII);

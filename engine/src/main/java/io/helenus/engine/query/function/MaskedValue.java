@@ -12,7 +12,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Supplier;
 
-/// What `mask_default` shows of each type: `****`, 0, 1970, nothing.
+/// The value that `mask_default` returns for each type: `****`, 0, 1970 or an empty value.
 final class MaskedValue {
     private static final int CACHED_BYTES_MAX = 256;
     private static final int DAY_1970 = 1 << 31;

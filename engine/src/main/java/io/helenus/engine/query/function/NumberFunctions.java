@@ -9,8 +9,8 @@ import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 
-/// `abs`, `exp`, `log`, `log10` and `round`, each in the type of its argument: whole numbers lose the
-/// fraction of the result.
+/// `abs`, `exp`, `log`, `log10` and `round`, each of which returns the type of its argument, so integer results are
+/// truncated.
 final class NumberFunctions {
     private NumberFunctions() {}
 

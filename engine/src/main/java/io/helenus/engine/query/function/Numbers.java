@@ -9,7 +9,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.List;
 
-/// Reads numbers of any type as what an operation needs, converted as Java does, and writes results.
+/// Reads a number of any type as the type that an operation needs, with Java's conversions, and encodes results.
 final class Numbers {
     /// In the order in which messages list them.
     static final List<NativeType> TYPES =

@@ -15,11 +15,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/// What `+ - * / %` and a minus sign do, as functions that overloads are chosen from.
+/// The operators `+ - * / %` and unary minus, as overloaded functions.
 ///
-/// Numbers: the result has the wider of the two types, a floating one if either is: `int + float` is a float,
-/// `bigint + float` a double, `varint + float` a decimal. Whole numbers wrap around. Text is joined, and times
-/// move by durations.
+/// A numeric result has the wider of the two types, and is floating-point if either operand is: `int + float` is a
+/// float, `bigint + float` a double, `varint + float` a decimal. Integers wrap around. Text is concatenated, and times
+/// are shifted by durations.
 public final class Operators {
     private static final Map<ArithmeticOperator, List<ScalarFunction>> ALL = all();
     private static final List<ScalarFunction> NEGATIONS =

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A parameter of a [GenericFunction]: which types it takes, and how it is told from a call which one that is.
+/// A parameter of a [GenericFunction]: the types that it accepts, and how its type is inferred from a call.
 ///
-/// @param text as messages show it
-/// @param wanted what messages say an argument has to be
-/// @param accepts the types that it takes
+/// @param text its name in messages
+/// @param wanted the description of a valid argument in messages
+/// @param accepts the types that it accepts
 record Parameter(String text, String wanted, Inference inference, Predicate<CqlType> accepts) {
     /// Tells the type of an argument, or null if it cannot be told.
     @FunctionalInterface

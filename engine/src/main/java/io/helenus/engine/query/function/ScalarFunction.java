@@ -6,7 +6,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import java.util.List;
 
-/// A function of values. Immutable; called by many threads.
+/// A scalar function. Immutable and thread-safe.
 public interface ScalarFunction {
     /// Without keyspace; lower case.
     String name();

@@ -5,7 +5,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import java.util.List;
 
-/// A function that makes null of nulls.
+/// A function that returns null for null arguments.
 record SimpleFunction(
         String name, List<CqlType> argumentTypes, CqlType returnType, boolean isPure, Body body)
         implements ScalarFunction {

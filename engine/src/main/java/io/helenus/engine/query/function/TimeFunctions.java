@@ -7,7 +7,7 @@ import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 
-/// The clock, and conversions between kinds of times.
+/// The functions that return the current time, and that convert between time types.
 final class TimeFunctions {
     private static final long MICROS_PER_MILLI = 1_000L;
     private static final long NANOS_PER_MICRO = 1_000L;

@@ -12,9 +12,9 @@ import java.math.BigInteger;
 import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
-/// Sum or average of numbers of one type, in that type as in Apache Cassandra: sums of integers wrap
-/// around, averages of integers drop their fraction, and without any value both are 0. An average of decimals is
-/// rounded after each of them, to as many digits as there are in it or in the average so far. One thread.
+/// The sum or average of numbers of one type, computed in that type as in Apache Cassandra: integer sums wrap around,
+/// integer averages are truncated, and both are 0 without values. A decimal average is rounded after each value, to the
+/// number of digits of that value or of the average so far. Not thread-safe.
 public abstract class Total {
     final NativeType type;
     final boolean average;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// A user-defined aggregate, as one of the functions that a call may mean. It has a value for many rows only: whoever
-/// finds it calls the functions that it is made of.
+/// A user-defined aggregate, as a candidate in overload resolution. It cannot be evaluated for a single row: the caller
+/// that resolves it calls its state and final functions.
 public final class UserAggregate implements ScalarFunction {
     private final AggregateSchema schema;
     private final List<CqlType> argumentTypes;

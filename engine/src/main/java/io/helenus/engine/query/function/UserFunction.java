@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// A user-defined function. Compiled when it is first executed, which is not on an event loop.
+/// A user-defined function. It is compiled on its first execution, which never runs on an event loop.
 public final class UserFunction implements ScalarFunction {
     private final FunctionSchema schema;
     private final KeyspaceSchema keyspace;

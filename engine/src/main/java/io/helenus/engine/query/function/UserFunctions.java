@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The user-defined functions and aggregates that a statement may call. Names without a keyspace are those of the
-/// statement's table. Immutable.
+/// The user-defined functions and aggregates that a statement may call. Unqualified names are resolved in the keyspace
+/// of the statement's table. Immutable.
 ///
 /// @param keyspace of the statement's table
 public record UserFunctions(Schema schema, @Nullable String keyspace, FunctionRuntime runtime) {

@@ -7,7 +7,8 @@ import io.helenus.engine.types.VectorType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 
-/// How alike two vectors of floats are, from 0 to 1 (for dot products: of vectors of length 1).
+/// The similarity functions of float vectors. Results range from 0 to 1; for the dot product that requires vectors of
+/// length 1.
 final class VectorFunctions {
     private VectorFunctions() {}
 

@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// Makes values of JSON, as tolerant as Apache Cassandra and in its words.
+/// Converts JSON to CQL values, with the same leniency and error texts as Apache Cassandra.
 public final class JsonReader {
     /// Statements take these in any case, JSON does not.
     private static final Pattern OTHER_CASE =
@@ -202,7 +202,7 @@ public final class JsonReader {
     private static byte[] blob(Json json) {
         String problem;
         if (!(json instanceof Json.Text(String text))) {
-            problem = "it is no string";
+            problem = "it is not a string";
         } else if (!text.startsWith("0x")) {
             problem = "String representation of blob is missing 0x prefix: " + text;
         } else {

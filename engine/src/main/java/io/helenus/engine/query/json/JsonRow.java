@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/// What INSERT JSON writes into a table: a row that comes as one text, whose columns are terms of their own. The
-/// text is read once for all of them. Immutable.
+/// The row of an INSERT JSON statement. It arrives as one text, which is parsed once, and each of its columns is a
+/// separate term. Immutable.
 public final class JsonRow {
     private static final long MICROS_PER_MILLI = 1_000;
 
@@ -106,7 +106,7 @@ public final class JsonRow {
                 }
                 case Json.Nothing _ ->
                         throw CqlException.invalid("Got null for INSERT JSON values");
-                default -> problem = "it is no object";
+                default -> problem = "it is not an object";
             }
         } catch (IllegalArgumentException e) {
             problem = String.valueOf(e.getMessage());

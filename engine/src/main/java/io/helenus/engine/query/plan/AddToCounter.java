@@ -9,8 +9,8 @@ import io.helenus.sstable.model.RowWriter;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// `counter = counter + value`, once or several times for one counter. What is there is not read here: the mutation
-/// says how much is to be added. Immutable.
+/// `counter = counter + value`, once or several times for one counter. It does not read the current value: the mutation
+/// carries the increment. Immutable.
 final class AddToCounter extends ColumnOperation.Simple {
     private record Change(ValueTerm value, boolean isSubtraction) {}
 

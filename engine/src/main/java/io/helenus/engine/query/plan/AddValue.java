@@ -12,7 +12,7 @@ import io.helenus.sstable.model.RowWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 
-/// `column = column + value` of a conditional write: adds to a number, or appends to a text. Where there is no value
+/// `column = column + value` of a conditional write: adds to a number, or appends to a text. If the column has no value
 /// yet, nothing is written. Immutable.
 final class AddValue extends ColumnOperation.Simple {
     private final ValueTerm value;

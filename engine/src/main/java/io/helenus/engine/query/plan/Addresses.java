@@ -2,7 +2,7 @@ package io.helenus.engine.query.plan;
 
 import java.util.Arrays;
 
-/// The order of addresses in which those of version 4 are `::ffff:a.b.c.d`. Stateless.
+/// Orders IP addresses, with IPv4 addresses mapped to `::ffff:a.b.c.d`. Stateless.
 final class Addresses {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;

@@ -22,8 +22,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Which positions within a partition a WHERE clause means: conditions on leading clustering
-/// columns, turned into half-open ranges of positions for each request.
+/// The restrictions of a WHERE clause on leading clustering columns. For each request they are converted to half-open
+/// ranges of positions within a partition.
 public final class ClusteringRestrictions {
     private final List<ColumnSchema> columns;
     private final List<Restriction> steps;

@@ -16,7 +16,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowWriter;
 
-/// What a statement does to one column of a row. Immutable.
+/// The operation of a statement on one column of a row. Immutable.
 abstract sealed class ColumnOperation {
     final ColumnSchema column;
 

@@ -3,8 +3,8 @@ package io.helenus.engine.query.plan;
 import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
 
-/// The keys that the INs of a WHERE clause mean together: all combinations of their values. A short
-/// statement can mean more of them than any memory holds.
+/// The keys that the IN restrictions of a WHERE clause select: the Cartesian product of their values. A short statement
+/// can select more keys than fit in memory.
 final class Combinations {
     /// Of partitions, and of rows or ranges in each.
     static final int MAX = 100_000;
@@ -25,7 +25,7 @@ final class Combinations {
         long all = (long) some * others;
         if (all > MAX) {
             throw CqlException.invalid(
-                    "The values of IN mean %d %s, must be at most %d: ask for them in several statements"
+                    "The IN restrictions select %d %s, must be at most %d: split the statement"
                             .formatted(all, what, MAX));
         }
         return (int) all;

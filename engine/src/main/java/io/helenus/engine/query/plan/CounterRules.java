@@ -6,7 +6,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.TableSchema;
 import org.jspecify.annotations.Nullable;
 
-/// What tables of counters refuse, in the words of Apache Cassandra.
+/// Rejects the statements that counter tables do not support, with Apache Cassandra's error texts.
 final class CounterRules {
     private CounterRules() {}
 

@@ -21,7 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Binds the IF clause of a write to its table, by the rules and in the words of Apache Cassandra.
+/// Binds the IF clause of a write to its table, with Apache Cassandra's rules and error texts.
 final class IfAnalyzer {
     private final TableSchema table;
     private final TermBinder binder;

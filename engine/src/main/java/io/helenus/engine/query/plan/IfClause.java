@@ -4,10 +4,10 @@ import io.helenus.engine.schema.ColumnSchema;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What has to be true of a row for a write to be applied. Immutable.
+/// The conditions that a row must meet for a write to be applied. Immutable.
 ///
-/// @param conditions none unless it is about columns; those on static columns are last
-/// @param columns of the conditions, each once, in the order in which clients are told of them
+/// @param conditions empty unless the clause has column conditions; those on static columns are last
+/// @param columns the distinct columns of the conditions, in the order in which they are returned to the client
 public record IfClause(Kind kind, List<ColumnCondition> conditions, List<ColumnSchema> columns) {
     public enum Kind {
         EXISTS,

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// What the indexes of a table do for a WHERE clause: whether they are asked, and whether they answer all of it, by the
-/// rules of Apache Cassandra. There a query uses one index, or several storage-attached ones together; what these do not
-/// answer needs filtering. Here all that answer something narrow the read, whatever they are.
+/// Decides, by Apache Cassandra's rules, whether a WHERE clause uses the table's indexes and whether it needs
+/// filtering. In Cassandra a query uses one index, or several storage-attached indexes together, and the remaining
+/// restrictions need filtering. Helenus narrows the read with every applicable index, whatever its kind.
 public final class IndexChoice {
     private final List<ColumnIndex> indexes;
     private final List<IndexCondition> conditions = new ArrayList<>();

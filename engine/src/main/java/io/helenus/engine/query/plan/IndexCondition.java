@@ -6,7 +6,7 @@ import io.helenus.engine.query.value.Evaluation;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Conditions on one column that an index finds the rows of.
+/// The conditions on one column that an index serves.
 ///
 /// @param filters one, or the two bounds of a range
 public record IndexCondition(ColumnIndex index, List<RowFilter> filters) {

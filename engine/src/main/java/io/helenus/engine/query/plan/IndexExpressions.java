@@ -6,8 +6,8 @@ import io.helenus.engine.schema.IndexSchema;
 import io.helenus.engine.schema.TableSchema;
 import java.util.List;
 
-/// `expr(index, 'text')` in a WHERE clause: a question in the language of an index that is a class of its own. Those that
-/// there are here have no such language, so this only says what is wrong, in the words of Apache Cassandra. Stateless.
+/// Rejects `expr(index, 'text')` in a WHERE clause, with Apache Cassandra's error texts. It is a query in the language
+/// of a custom index class, and no index in Helenus has such a language. Stateless.
 final class IndexExpressions {
     private IndexExpressions() {}
 

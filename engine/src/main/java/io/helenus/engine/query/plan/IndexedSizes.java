@@ -8,8 +8,8 @@ import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import java.util.List;
 
-/// Refuses values that are too large for indexes, as Apache Cassandra does: a table that has them could not be moved
-/// there. Storage-attached and SASI ones take any. Stateless.
+/// Rejects values that are too large to index, as Apache Cassandra does, because a table with such values could not be
+/// migrated to Cassandra. Storage-attached and SASI indexes accept any size. Stateless.
 final class IndexedSizes {
     private static final int BYTES_MAX = 65_535;
 

@@ -13,8 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/// What the WHERE clause of an UPDATE or DELETE names, which may be columns of the key only. Mistakes are told in the
-/// order of Apache Cassandra, so some are left to the caller.
+/// The relations of the WHERE clause of an UPDATE or DELETE, which may restrict only primary key columns. Errors are
+/// reported in the same order as in Apache Cassandra, so some checks are left to the caller.
 ///
 /// @param relations those on the key
 /// @param given columns of the key that are restricted

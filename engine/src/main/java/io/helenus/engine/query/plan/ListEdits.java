@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a statement has done so far to the lists of one row: `SET l = l + [3], l[2] = 4` changes the element that it
-/// has just added.
+/// The edits that a statement has made so far to the lists of one row: `SET l = l + [3], l[2] = 4` changes the element
+/// that it has just appended.
 final class ListEdits {
     private static final int EDIT_BYTES = 96;
 

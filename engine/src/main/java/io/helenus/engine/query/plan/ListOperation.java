@@ -15,8 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What a statement does to elements of a list that it names by index or value: these have to be
-/// found by reading the list first. Immutable.
+/// An operation on list elements that are selected by index or value, which has to read the list first. Immutable.
 abstract class ListOperation extends ColumnOperation.Complex {
     ListOperation(ColumnSchema column) {
         super(column);

@@ -3,7 +3,7 @@ package io.helenus.engine.query.plan;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
 
-/// Takes what a modification writes: one partition after the other.
+/// Receives the mutations of a modification, one partition at a time.
 @FunctionalInterface
 public interface MutationTarget {
     /// The mutation of this partition, begun if it is new; operations are added to it.

@@ -4,8 +4,8 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 
-/// Wire bytes of partition keys: of one column its value, of several for each a u16 length, the value
-/// and a zero byte (Cassandra's CompositeType).
+/// Encodes partition keys. A single-column key is its value. A composite key has, for each column, a u16 length, the
+/// value and a zero byte (Cassandra's CompositeType).
 public final class PartitionKeys {
     private PartitionKeys() {}
 

@@ -13,7 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Which partitions a WHERE clause means: some keys, a range of tokens, or all.
+/// The partitions that a WHERE clause selects: a list of keys, a token range, or all.
 public final class PartitionRestrictions {
     /// Tokens from `first` to `last`, both included; none if `last` is less.
     public record TokenRange(long first, long last) {

@@ -23,8 +23,8 @@ import io.helenus.engine.types.UserType;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Binds single relations of a WHERE clause to the columns and types of their table, by the rules and in
-/// the words of Apache Cassandra.
+/// Binds single relations of a WHERE clause to the columns and types of their table, with Apache Cassandra's rules and
+/// error texts.
 final class RelationBinder {
     private final TableSchema table;
     private final TermBinder binder;

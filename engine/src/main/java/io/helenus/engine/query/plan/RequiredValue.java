@@ -3,7 +3,7 @@ package io.helenus.engine.query.plan;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.value.Slice;
 
-/// Checks that values of a WHERE clause share.
+/// Checks that a value in a WHERE clause is neither null nor unset.
 final class RequiredValue {
     private RequiredValue() {}
 

@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// What the relations of a WHERE clause say of one column, or of several neighbouring clustering columns
-/// together. Knows which relations go together, by the rules and in the words of Apache Cassandra.
-/// Immutable.
+/// The combined relations of a WHERE clause on one column, or on several adjacent clustering columns. Validates which
+/// relations may be combined, with Apache Cassandra's rules and error texts. Immutable.
 sealed interface Restriction {
     /// In the order of the primary key.
     List<ColumnSchema> columns();

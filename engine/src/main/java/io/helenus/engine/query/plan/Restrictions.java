@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// The restrictions of one WHERE clause that no part of the plan answers yet. A part takes those that it
-/// answers, and nobody else gets them then; what is left in the end are conditions on rows. So none is
-/// lost, and none is answered twice.
+/// The restrictions of one WHERE clause that no part of the plan serves yet. Each part removes the restrictions that it
+/// serves, and the remaining ones become row filters. Each restriction is therefore applied exactly once.
 final class Restrictions {
     /// Each under all of its columns, in the order in which they were written.
     private final Map<ColumnSchema, Restriction> byColumn = new LinkedHashMap<>();

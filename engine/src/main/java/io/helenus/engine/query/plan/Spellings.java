@@ -6,9 +6,8 @@ import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 
-/// The clustering's own bytes, kept in a row whose key does not give them back, such as the decimal
-/// 1.00, which has the key of 1.0. For each clustering column an i32 length, -1 for null, and the
-/// bytes.
+/// Encodes the original clustering values of a row whose key cannot reproduce them, such as the decimal 1.00, which has
+/// the same key as 1.0. Each clustering column has an i32 length, -1 for null, and the bytes.
 public final class Spellings {
     private Spellings() {}
 

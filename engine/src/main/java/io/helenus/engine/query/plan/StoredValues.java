@@ -5,8 +5,8 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Reads what is there for the few writes that depend on it. Whoever gives it to a
-/// [Workspace] has the partition for himself until the write is applied, and may wait for a disk.
+/// Reads stored values for the few writes that depend on them. A caller that passes it to a [Workspace] must have
+/// exclusive access to the partition until the write is applied, and may block on disk I/O.
 public interface StoredValues {
     /// One element: its path as it is in keys, and its value. Neither is to be changed.
     final class Element {

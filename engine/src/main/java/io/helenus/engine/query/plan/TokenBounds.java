@@ -14,7 +14,7 @@ import io.helenus.engine.types.NativeType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What the relations of one WHERE clause say of the partitions' tokens.
+/// The token bounds from the relations of one WHERE clause.
 final class TokenBounds {
     record Bound(ValueTerm value, boolean inclusive) {}
 

@@ -11,9 +11,9 @@ import io.helenus.engine.types.Elements;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Values for several neighbouring clustering columns: a term for each, or one tuple for all.
+/// The values for several adjacent clustering columns: a term for each, or one tuple for all.
 ///
-/// @param isTuple whether the statement says so; else it is the value of a single column
+/// @param isTuple whether the statement writes it as a tuple; otherwise it is the value of a single column
 record TupleTerm(List<ValueTerm> each, @Nullable ValueTerm whole, boolean isTuple) {
     static TupleTerm of(ValueTerm value) {
         return new TupleTerm(List.of(value), null, false);

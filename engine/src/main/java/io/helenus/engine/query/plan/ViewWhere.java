@@ -31,8 +31,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/// Binds the WHERE clause of a materialized view as that of a SELECT with ALLOW FILTERING. What it compares with is
-/// computed here, once, so that all nodes have the same rows in the view. Any thread.
+/// Binds the WHERE clause of a materialized view like that of a SELECT with ALLOW FILTERING. Its operands are evaluated
+/// here, once, so that all nodes select the same rows for the view. Thread-safe.
 public final class ViewWhere implements ViewSupport {
     private final boolean isEnabled;
     private final LongSupplier wallMicros;

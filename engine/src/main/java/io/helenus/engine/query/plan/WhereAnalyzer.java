@@ -14,8 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/// Turns the relations of a WHERE clause into the parts of a plan, by the rules and in the words of Apache
-/// Cassandra.
+/// Turns the relations of a WHERE clause into the parts of a plan, with Apache Cassandra's rules and error texts.
 public final class WhereAnalyzer {
     public static final String NEEDS_FILTERING =
             "Cannot execute this query as it might involve data filtering and thus may have unpredictable performance. If you want to execute this query despite the performance unpredictability, use ALLOW FILTERING";

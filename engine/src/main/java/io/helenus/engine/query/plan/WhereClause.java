@@ -9,16 +9,16 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A WHERE clause bound to its table: who answers which of its restrictions. Each restriction is in exactly
-/// one of the parts, so a row is in the result if all parts accept it.
+/// A WHERE clause bound to its table, divided into the parts that serve its restrictions. Each restriction is in
+/// exactly one part, so a row is in the result if all parts accept it.
 ///
-/// @param partitions restrictions that partition keys and tokens answer
-/// @param clustering those that positions within a partition answer
+/// @param partitions the restrictions served by partition keys and tokens
+/// @param clustering the restrictions served by positions within a partition
 /// @param filters the rest, checked row by row
-/// @param constants columns of the primary key that have one value in all rows
-/// @param clusteringRestricted whether a condition on a clustering column is among them, in any part
-/// @param regularRestricted whether one on a regular column is, static ones aside
-/// @param indexes that are asked where to look; null if none is
+/// @param constants primary key columns that have the same value in all rows
+/// @param clusteringRestricted whether any part restricts a clustering column
+/// @param regularRestricted whether any part restricts a regular, non-static column
+/// @param indexes the indexes that narrow the read; null if none does
 public record WhereClause(
         PartitionRestrictions partitions,
         ClusteringRestrictions clustering,

@@ -10,7 +10,7 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;
 import org.jspecify.annotations.Nullable;
 
-/// Buffers in which a request is worked on; one for each thread that serves requests, reused.
+/// The reusable buffers in which a request is processed. Each thread that serves requests has its own.
 public final class Workspace {
     public final Evaluation evaluation;
     public final Slice slice = new Slice();

@@ -6,7 +6,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
-/// Timestamp and time to live of what one execution of a statement writes. Reused; one thread.
+/// The write timestamp and TTL of one execution of a statement. Reusable; not thread-safe.
 ///
 /// Timestamps are microseconds, ttl seconds with 0 for none, times unsigned seconds since 1970.
 public final class WriteTimes {

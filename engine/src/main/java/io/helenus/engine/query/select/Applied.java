@@ -11,7 +11,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The column `[applied]`, with which the answers to conditional writes begin, and the whole answer to one that was
+/// The column `[applied]`, which begins the result of a conditional write and is the whole result of one that was
 /// applied. Immutable.
 public final class Applied {
     private static final String NAME = "[applied]";

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Says what a request reads: turns its conditions, and where its last page ended, into the command that the
-/// coordinator serves. Reused; one thread.
+/// Builds the read command for the coordinator from a request's restrictions and its paging state. Reusable; not
+/// thread-safe.
 final class CommandWriter {
     /// It takes less time to compare all rows than to look through more of the nearest.
     private static final int NEAREST_MAX = 50_000;

@@ -21,8 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What is there of one partition when a conditional write is decided: its static row and the rows that the
-/// conditions name. Also what the client is told of them if they do not meet the conditions. For one request.
+/// The current data of one partition, against which the conditions of a conditional write are evaluated: its static row
+/// and the rows that the conditions refer to. Also produces the result that the client receives if the conditions are
+/// not met. One instance for each request.
 public final class ExistingRows {
     private final TableSchema table;
     private final FetchedColumns fetched;

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Binds GROUP BY: the first columns of the primary key, of which those may be left out that have one value in all
-/// rows, and a function of the last of them that keeps its order.
+/// Binds GROUP BY. It accepts a prefix of the primary key, from which columns with the same value in all rows may be
+/// omitted, and a monotonic function of the last column.
 final class GroupByAnalyzer {
     /// Functions of one column whose values do not descend where those of the column ascend.
     private static final Set<String> MONOTONIC =

@@ -9,13 +9,13 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
-/// `ORDER BY column ANN OF vector`: the rows whose vectors are nearest to another one. An index names them, and some
-/// more; those that are read are compared exactly. Immutable.
+/// `ORDER BY column ANN OF vector`: selects the rows whose vectors are nearest to a query vector. An index supplies
+/// more candidates than needed, and the rows that are read are compared exactly. Immutable.
 ///
-/// @param index that names them; [#NO_INDEX] to compare all rows
-/// @param column index of the vectors among the fetched columns
+/// @param index the index that supplies the candidates; [#NO_INDEX] to compare all rows
+/// @param column index of the vector column among the fetched columns
 /// @param name of the column
-/// @param vector that they are compared with
+/// @param vector the query vector
 public record Nearest(int index, int column, String name, ValueTerm vector, Similarity similarity) {
     /// Rows that may be asked for.
     static final int ROWS_MAX = 1_000;

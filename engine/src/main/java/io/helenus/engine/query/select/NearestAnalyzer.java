@@ -17,7 +17,7 @@ import io.helenus.engine.types.VectorType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Binds `ANN OF`, by the rules and in the words of Apache Cassandra.
+/// Binds `ANN OF`, with Apache Cassandra's rules and error texts.
 final class NearestAnalyzer {
     private final TableSchema table;
     private final List<ColumnIndex> indexes;

@@ -14,8 +14,8 @@ import io.helenus.sstable.model.RowReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The stored rows that a SELECT goes through, in whatever order: reads them from cursors, and offers those to the
-/// page that meet the conditions. Knows the partition that they are of. Reused; one thread.
+/// Reads the stored rows of a SELECT from cursors, in any order, and offers those that pass the filters to the page.
+/// Tracks the current partition. Reusable; not thread-safe.
 final class OfferedRows {
     /// Rows of the pages in which aggregates go through a table for clients that do not page.
     private static final int AGGREGATED_PAGE_ROWS = 10_000;

@@ -17,7 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Gathers the rows of a page, or the groups that they make, and keeps count of the limits. Reused; one thread.
+/// Collects the rows or groups of a page, and enforces the limits. Reusable; not thread-safe.
 final class PageWriter {
     /// What a [SortedRow] takes beside its position.
     private static final int SORTED_ROW_BYTES = 64;

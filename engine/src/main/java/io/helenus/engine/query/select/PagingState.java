@@ -7,7 +7,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Where a result was broken off, see the package for its bytes. Immutable.
+/// The position at which the next page of a result starts (format: see the package). Immutable.
 final class PagingState {
     private static final int VERSION = 1;
     private static final int KEY_OFFSET = 1 + Long.BYTES + 4 * Integer.BYTES;

@@ -10,8 +10,8 @@ import io.helenus.sstable.model.RowReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Goes through partitions that a statement gives by their keys, one after the other, in each at the positions of the
-/// command. Reused; one thread.
+/// Reads the partitions that a statement selects by key, in sequence, each at the positions of the command. Reusable;
+/// not thread-safe.
 final class PartitionsRead {
     /// More rows than may be looked at here.
     private static final int TOO_MANY = -1;

@@ -21,9 +21,9 @@ import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Holds reads to their limits: what they scan is counted per page, those of aggregates included, or per
-/// partition of an IN, as Cassandra counts per command. Texts are Cassandra's. Costs two comparisons where nothing is over a
-/// limit. Reused; one thread.
+/// Enforces the read thresholds, with Cassandra's message texts. Cassandra counts per command, so scanned data is
+/// counted per page, including the internal pages of aggregates, or per partition of an IN. Costs two comparisons if no
+/// threshold is exceeded. Reusable; not thread-safe.
 final class ReadGuard {
     private static final Logger LOG = LoggerFactory.getLogger(ReadGuard.class);
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.query.select;
 
-/// From what size on a read warns its client, or fails. The names in `helenus.yaml` are Cassandra's.
-/// A warning is due above its threshold, never at it.
+/// The thresholds at which a read warns its client or fails. The names in `helenus.yaml` are Cassandra's. A warning is
+/// issued above its threshold, not at it.
 ///
 /// @param tombstonesWarn tombstones that one page, or one partition of an IN, may scan
 /// @param tombstonesFail likewise

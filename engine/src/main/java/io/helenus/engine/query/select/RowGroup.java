@@ -14,8 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The group of rows that is being read, one after the other. Rows are compared by the bytes of their keys: equal
-/// values have equal ones. Reused, nothing is allocated per row; one thread.
+/// The group of rows that is currently being read. Rows are compared by their key bytes, because equal values have
+/// equal keys. Allocates nothing per row. Reusable; not thread-safe.
 final class RowGroup {
     private final Evaluation evaluation;
     private final Slice value = new Slice();

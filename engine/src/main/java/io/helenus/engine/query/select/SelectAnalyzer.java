@@ -32,7 +32,7 @@ import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Binds SELECT to its table, by the rules and in the words of Apache Cassandra.
+/// Binds SELECT to its table, with Apache Cassandra's rules and error texts.
 public final class SelectAnalyzer {
     private final TableSchema table;
     private final TermBinder binder;

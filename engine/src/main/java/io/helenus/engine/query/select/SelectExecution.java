@@ -25,12 +25,12 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Runs SELECTs one after the other, on the thread that owns it: first [#begin], which says what is read, then
-/// [#execute] over the rows that come of it. All buffers are reused. How it goes through them is told by
-/// [PartitionsRead] and [TokensRead]; a single row by its whole key is read here, as shortly as it can be.
+/// Executes SELECTs one at a time, on the thread that owns it: [#begin] determines what to read, and [#execute]
+/// processes the resulting rows. All buffers are reused. [PartitionsRead] and [TokensRead] iterate over the rows; a
+/// single row by its full key is read here, on a fast path.
 ///
-/// Where I/O is not allowed it looks at a limited number of rows and then gives up, so that an event
-/// loop is soon free again; the request then runs anew where it may take its time.
+/// If I/O is not allowed, it gives up after a limited number of rows, to free the event loop. The request is then
+/// restarted on a thread that may block.
 public final class SelectExecution {
     /// How many times as many of the nearest rows are looked at if those before were too few.
     private static final int NEAREST_GROWTH = 8;

@@ -10,18 +10,18 @@ import io.helenus.engine.schema.TableSchema;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What a SELECT reads and returns. Immutable.
+/// The plan of a SELECT: what it reads and returns. Immutable.
 ///
 /// @param copyPlan null unless every live row is returned, in the order of reading, as a list of its columns
-/// @param ofRequest parts of the select list that look at the values of a request before it reads
-/// @param filterColumns for each filter of the WHERE clause the index of its column among the fetched
-/// @param allowFiltering whether the statement says ALLOW FILTERING, needed or not
-/// @param reversed against the table's clustering order
-/// @param sortedColumns how many clustering columns the rows of several partitions are to be sorted by;
-///     0 to leave them as they come
-/// @param nearest to what rows are sorted by how near they are; null if they are not
-/// @param grouping which rows make one of the result, or null if each is one
-/// @param simpleRow whether one row is read by its whole key, and nothing has to be looked at but it
+/// @param ofRequest the selectors that evaluate the request's values before the read
+/// @param filterColumns for each filter of the WHERE clause, the index of its column among the fetched columns
+/// @param allowFiltering whether the statement has ALLOW FILTERING, needed or not
+/// @param reversed whether rows are read in reverse clustering order
+/// @param sortedColumns the number of clustering columns by which the rows of several partitions are sorted; 0 for no
+///     sorting
+/// @param nearest the ANN ordering, or null
+/// @param grouping how rows are grouped, or null if they are not
+/// @param simpleRow whether it reads one row by its full key and needs nothing else
 public record SelectPlan(
         TableSchema table,
         WhereClause where,

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// What the values of one request make of its plan: limits, filters, the vector that others are compared with,
-/// and where its last page ended. Reused; one thread.
+/// The values of one request, bound to its plan: limits, filters, the query vector and the paging state. Reusable; not
+/// thread-safe.
 final class SelectValues {
     private final Evaluation evaluation;
     private final Slice slice = new Slice();

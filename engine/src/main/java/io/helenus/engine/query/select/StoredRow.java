@@ -18,9 +18,8 @@ import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowReader;
 import java.util.Arrays;
 
-/// The current row of a table in storage. Key columns are taken from the row key, cells from the row
-/// reader; values of the static row are copied when it is met and belong to all rows of its partition.
-/// Reused; one thread.
+/// The current row of a table in storage. Key columns are taken from the row key, cells from the row reader; values of
+/// the static row are copied when it is read, and apply to all rows of its partition. Reused; one thread.
 final class StoredRow implements RowValues {
     private final RowReader reader;
     private final Evaluation evaluation;

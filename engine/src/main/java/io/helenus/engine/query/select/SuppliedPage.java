@@ -5,8 +5,8 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
-/// One page of a SELECT whose rows are not those of a table: their source finds them, and this applies the select list,
-/// the limits and paging. On a thread that may block.
+/// One page of a SELECT whose rows do not come from a table. Their source supplies them, and this class applies the
+/// select list, the limits and paging. Runs on a thread that may block.
 public final class SuppliedPage {
     private final PageWriter page;
     private final ReadBudget budget;

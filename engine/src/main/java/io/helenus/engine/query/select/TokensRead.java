@@ -9,8 +9,8 @@ import io.helenus.sstable.model.RowReader;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Goes through all partitions of a range of tokens. Conditions on clustering columns are looked at row by row.
-/// Reused; one thread.
+/// Scans all partitions of a token range. Restrictions on clustering columns are checked row by row. Reusable; not
+/// thread-safe.
 final class TokensRead {
     private final OfferedRows rows;
     private final RowReader reader;

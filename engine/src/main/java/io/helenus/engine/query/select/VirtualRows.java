@@ -2,7 +2,7 @@ package io.helenus.engine.query.select;
 
 import org.jspecify.annotations.Nullable;
 
-/// The rows of a virtual table, computed when they are asked for, in primary key order.
+/// The rows of a virtual table, computed on demand, in primary key order.
 @FunctionalInterface
 public interface VirtualRows {
     /// Gives each row to `sink`.

@@ -17,8 +17,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Runs one SELECT over the rows of a virtual table: what storage does with keys is done here row by
-/// row. Pages are told apart by how many rows came before. One thread, one use.
+/// Executes one SELECT over the rows of a virtual table, checking the key restrictions row by row. A page is identified
+/// by the number of preceding rows. Single-use; not thread-safe.
 final class VirtualScan {
     private final SelectPlan plan;
     private final Workspace workspace;

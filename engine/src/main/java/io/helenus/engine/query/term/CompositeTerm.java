@@ -10,8 +10,7 @@ import io.helenus.engine.types.VectorType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A collection, tuple, user type or vector written out in the statement, with parts that are only
-/// known for each request.
+/// A collection, tuple, user type or vector literal with elements that are known only for each request.
 final class CompositeTerm extends ValueTerm.Computed {
     private final CqlType type;
     private final List<ValueTerm> parts;

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The bind markers of a statement and what each stands for, gathered while it is being bound.
+/// The bind markers of a statement and their column specifications, collected while it is being bound.
 public final class Markers {
     private final List<Term.BindMarker> markers;
     private final @Nullable ColumnSpec[] specs;
@@ -39,7 +39,7 @@ public final class Markers {
     /// Says what a marker stands for; a named marker keeps its own name.
     ColumnSpec specify(Term.BindMarker marker, ColumnSpec receiver) {
         if (specs.length == 0) {
-            throw CqlException.invalid("Definitions take no bind markers");
+            throw CqlException.invalid("Bind markers are not allowed in definitions");
         }
         ColumnSpec spec =
                 marker.name() == null ? receiver : receiver.withName(marker.name().text());
@@ -63,7 +63,7 @@ public final class Markers {
             ColumnSpec spec = specs[i];
             if (spec == null) {
                 throw CqlException.invalid(
-                        "Cannot tell the type of the bind marker at " + markers.get(i).position());
+                        "Cannot infer the type of the bind marker at " + markers.get(i).position());
             }
             all.add(spec);
         }

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Binds terms of the syntax tree to the types of the places that they are written in. One for each
-/// statement being prepared. Error texts are those of Apache Cassandra.
+/// Binds terms of the syntax tree to the types that their positions expect. One instance for each statement being
+/// prepared. Error texts are those of Apache Cassandra.
 public final class TermBinder {
     private static final QualifiedName GIVEN = new QualifiedName(null, Identifier.of("[value]"));
 

@@ -27,9 +27,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// What can be told of terms before it is known where their values go: overloads of functions are chosen by
-/// it, as Apache Cassandra does. This one is for values; a select list has its own. One for each statement
-/// being prepared.
+/// Infers the types of terms before their target type is known, to resolve function overloads as Apache Cassandra does.
+/// This class handles values; a select list has its own. One instance for each statement being prepared.
 public class TermTypes implements ArgumentTypes {
     private static final BigDecimal DOUBLE_MAX = BigDecimal.valueOf(Double.MAX_VALUE);
 

@@ -3,7 +3,7 @@ package io.helenus.engine.query.term;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.types.CqlType;
 
-/// Finds the type that a name in a statement stands for.
+/// Resolves a type name in a statement.
 @FunctionalInterface
 public interface TypeResolver {
     /// @throws io.helenus.engine.error.CqlException if there is no such type

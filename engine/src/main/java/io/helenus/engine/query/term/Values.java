@@ -12,7 +12,7 @@ import io.helenus.engine.types.VectorType;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
-/// Checks of values, with the words of errors that clients see.
+/// Validates values, with the error texts that clients see.
 public final class Values {
     private Values() {}
 

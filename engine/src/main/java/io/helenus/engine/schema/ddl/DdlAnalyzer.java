@@ -35,8 +35,8 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// Checks a DDL statement against a schema by Cassandra 5.0's rules, in its words and with its
-/// error codes, and says what is to be done. Made for one schema, changes nothing, any thread.
+/// Validates a DDL statement against a schema with Cassandra 5.0's rules, error texts and error codes, and returns the
+/// change to make. An instance is bound to one schema and changes nothing. Thread-safe.
 public final class DdlAnalyzer {
     private final Schema schema;
     private final DdlContext context;

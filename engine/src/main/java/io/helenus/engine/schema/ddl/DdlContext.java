@@ -12,15 +12,15 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// What checking a DDL statement needs to know besides the schema.
+/// The inputs of DDL validation other than the schema.
 ///
 /// @param nodesByDatacenter how many nodes each datacenter of the cluster has
-/// @param defaultReplicationFactor of a keyspace that does not say
+/// @param defaultReplicationFactor for a keyspace that specifies none
 /// @param wallMicros the node's clock, for the time at which a column was dropped
-/// @param tableIds makes a new table's id; two calls anywhere in the cluster differ
+/// @param tableIds generates the id of a new table, unique across the cluster
 /// @param allowUnsafeExpiration whether tables may have `unsafe_aggressive_sstable_expiration`
 /// @param functions compiles user-defined functions
-/// @param views binds what materialized views say of their rows
+/// @param views binds the WHERE clauses of materialized views
 public record DdlContext(
         Map<String, Integer> nodesByDatacenter,
         int defaultReplicationFactor,

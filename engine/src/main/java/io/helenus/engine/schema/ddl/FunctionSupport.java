@@ -11,7 +11,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.types.CqlType;
 import org.jspecify.annotations.Nullable;
 
-/// What the definitions of functions and aggregates need of the layers above the schema.
+/// The services that function and aggregate DDL needs from the layers above the schema.
 public interface FunctionSupport {
     /// What a client is told that needs functions where there are none.
     String DISABLED =

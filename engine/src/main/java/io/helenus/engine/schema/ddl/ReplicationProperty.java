@@ -8,8 +8,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The property `replication` of a keyspace, completed from what the keyspace had before and from the
-/// cluster.
+/// The property `replication` of a keyspace, completed from the keyspace's previous replication and the cluster's
+/// datacenters.
 ///
 /// @param keyspace its name, for errors
 /// @param before null for a new keyspace

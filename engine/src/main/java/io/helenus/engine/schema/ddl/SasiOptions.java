@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/// What a SASI index may be made on, and with which options.
+/// Validates the target and the options of a SASI index.
 final class SasiOptions {
     /// In the words of Apache Cassandra, which tools look for.
     static final String WARNING =
@@ -65,7 +65,7 @@ final class SasiOptions {
         }
         String memory = options.getOrDefault(MEMORY, "0"); // changes nothing here
         if (!memory.chars().allMatch(Character::isDigit)) {
-            throw CqlException.config("%s is no number: %s".formatted(MEMORY, memory));
+            throw CqlException.config("%s is not a number: %s".formatted(MEMORY, memory));
         }
         String mode = options.getOrDefault("mode", "PREFIX");
         if (!MODES.contains(mode.toUpperCase(Locale.ROOT))) {

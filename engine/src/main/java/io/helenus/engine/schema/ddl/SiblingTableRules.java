@@ -4,7 +4,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.TableSchema;
 import org.jspecify.annotations.Nullable;
 
-/// What a table with `conflict_resolution = 'siblings'` cannot be combined with.
+/// Rejects the features that cannot be combined with `conflict_resolution = 'siblings'`.
 final class SiblingTableRules {
     private SiblingTableRules() {}
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-/// What a storage-attached index may be made on, and with which options.
+/// Validates the target and the options of a storage-attached index.
 final class StorageAttachedOptions {
     /// In any case of letters, unlike the class itself.
     private static final Set<String> SHORT_NAMES = Set.of("sai", "storageattachedindex");

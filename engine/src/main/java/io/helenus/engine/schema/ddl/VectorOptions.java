@@ -8,8 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Options of an index on vectors. All but the first tune the graphs that
-/// vectors are looked up in.
+/// Validates the options of a vector index. All except `similarity_function` tune its search graphs.
 final class VectorOptions {
     /// In the words of Apache Cassandra, which tools look for, without a limit that there is not: indexes on vectors answer
     /// at every consistency level.

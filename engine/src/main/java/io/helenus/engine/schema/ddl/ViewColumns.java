@@ -24,7 +24,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/// The columns of a materialized view in the making, as the statement's clauses name them one after the other.
+/// Collects the columns of a new materialized view from the clauses of its statement, in order.
 final class ViewColumns {
     private final TableSchema base;
     private final String name;

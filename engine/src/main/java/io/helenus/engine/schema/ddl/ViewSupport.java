@@ -6,7 +6,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.ViewCondition;
 import java.util.List;
 
-/// What the definitions of materialized views need of the layers above the schema.
+/// The services that materialized view DDL needs from the layers above the schema.
 public interface ViewSupport {
     /// Of whoever keeps no views.
     ViewSupport NONE =

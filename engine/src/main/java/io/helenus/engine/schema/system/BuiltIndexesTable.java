@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
-/// `system."IndexInfo"`: the indexes that have all rows of this node. Its column `table_name` has names of keyspaces.
+/// `system."IndexInfo"`: the indexes that are fully built on this node. Its column `table_name` holds keyspace names.
 public final class BuiltIndexesTable implements VirtualTable {
     /// Tells what an index has.
     public interface Progress {

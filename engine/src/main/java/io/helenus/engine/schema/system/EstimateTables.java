@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// `system.size_estimates` and `system.table_estimates`: how much of each table lies in the ranges of which the node is
-/// the first replica. Programs that read whole tables cut their work by them.
+/// `system.size_estimates` and `system.table_estimates`: the estimated size of each table in the node's primary ranges.
+/// Programs that scan whole tables use them to split their work.
 public final class EstimateTables {
     /// What ranges are counted by.
     public enum RangeType {

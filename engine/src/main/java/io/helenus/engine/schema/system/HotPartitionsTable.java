@@ -9,7 +9,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// `system_views.hot_partitions`: the partitions for which this node has lately coordinated the most requests.
+/// `system_views.hot_partitions`: the partitions for which this node has recently coordinated the most requests.
 public final class HotPartitionsTable implements VirtualTable {
     private static final TableSchema SCHEMA =
             SystemSchema.view(

@@ -7,7 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// `system_views.sai_sstable_indexes`: the parts that SSTables have of storage-attached indexes.
+/// `system_views.sai_sstable_indexes`: the per-SSTable parts of storage-attached indexes.
 public final class IndexFilesTable extends ListedTable<IndexFilesTable.Row> {
     private static final TableSchema SCHEMA =
             SystemSchema.view("sai_sstable_indexes", "SSTable index metadata")

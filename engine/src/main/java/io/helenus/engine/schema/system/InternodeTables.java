@@ -9,8 +9,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// `system_views.internode_inbound` and `internode_outbound`: messages of and to each other node since this one
-/// started. Nothing is kept in reserve for a node, and no damaged message is passed over, so these columns are 0.
+/// `system_views.internode_inbound` and `internode_outbound`: the messages from and to each peer since this node
+/// started. Helenus has no reserve capacity for a peer and never skips a corrupt message, so those columns are 0.
 public final class InternodeTables {
     /// Where a node is.
     ///

@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// A table with a row for each of some things, which are listed anew for each read. Any thread.
+/// A virtual table with one row for each item of a list, which is fetched again for each read. Thread-safe.
 abstract class ListedTable<T> implements VirtualTable {
     private final TableSchema schema;
     private final Supplier<List<T>> things;

@@ -22,8 +22,7 @@ import io.helenus.engine.types.TupleType;
 import java.util.List;
 import java.util.Map;
 
-/// Definitions of the tables of `system`. New columns go to the end of a table: ids are given in
-/// this order.
+/// Definitions of the tables of `system`. New columns go to the end of a table: column ids are assigned in this order.
 final class LocalTables {
     private static final CompactionParams LEVELED =
             CompactionParams.of(CompactionParams.Strategy.LEVELED, Map.of());

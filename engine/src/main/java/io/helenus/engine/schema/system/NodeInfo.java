@@ -7,13 +7,13 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What `system.local` and `system.peers` say about a node.
+/// The description of a node in `system.local` and `system.peers`.
 ///
-/// @param broadcastAddress by which other nodes know it, and its key in `system.peers`
+/// @param broadcastAddress the address that other nodes use for it, and its key in `system.peers`
 /// @param listenAddress on which it listens for other nodes
 /// @param rpcAddress on which clients reach it
 /// @param tokens as decimal numbers
-/// @param schemaVersion that it works with; null if another node has not said it yet
+/// @param schemaVersion its current schema version; null if a peer has not reported it yet
 public record NodeInfo(
         UUID hostId,
         String datacenter,

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// `clients`, `settings`, `caches` and `thread_pools` of `system_views`, with Cassandra's columns. What
-/// nobody counts here is null.
+/// `clients`, `settings`, `caches` and `thread_pools` of `system_views`, with Cassandra's columns. Values that Helenus
+/// does not measure are null.
 public final class NodeViews {
     /// A row of `clients`.
     ///

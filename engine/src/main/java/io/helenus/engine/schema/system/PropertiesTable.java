@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// `system_views.system_properties`: which Java on which machine runs the node, as monitoring asks.
+/// `system_views.system_properties`: the JVM and operating system properties that monitoring tools query.
 public final class PropertiesTable extends ListedTable<PropertiesTable.Property> {
     /// Those that are shown. Others may hold secrets, and every client can read them.
     public static final List<String> NAMES =

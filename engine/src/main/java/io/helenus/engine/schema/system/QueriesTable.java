@@ -7,8 +7,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
-/// `system_views.queries`: requests of clients that run. Cassandra has a row for each of its threads; here a request has
-/// none of its own, and is known by who sent it.
+/// `system_views.queries`: the running client requests. Cassandra has a row for each thread; in Helenus a request has
+/// no thread of its own, and is identified by its sender.
 public final class QueriesTable extends ListedTable<QueriesTable.Row> {
     private static final TableSchema SCHEMA =
             SystemSchema.view("queries", "Lists currently running queries")

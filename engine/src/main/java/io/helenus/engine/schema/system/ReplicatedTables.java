@@ -20,8 +20,8 @@ import io.helenus.engine.types.TupleType;
 import java.util.List;
 import java.util.Map;
 
-/// Definitions of the tables of `system_auth`, `system_distributed` and `system_traces`. New
-/// columns go to the end of a table: ids are given in this order.
+/// Definitions of the tables of `system_auth`, `system_distributed` and `system_traces`. New columns go to the end of a
+/// table: column ids are assigned in this order.
 final class ReplicatedTables {
     private static final CompactionParams DAILY =
             CompactionParams.of(

@@ -13,7 +13,7 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// `system_views.restorable_windows` and `restores`: what `RESTORE TABLE` can restore, and how far it is.
+/// `system_views.restorable_windows` and `restores`: what `RESTORE TABLE` can restore, and the progress of restores.
 public final class RestoreTables {
     private static final TableSchema WINDOWS =
             SystemSchema.view(

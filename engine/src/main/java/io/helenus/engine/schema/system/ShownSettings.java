@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/// The rows of `system_views.settings`: clients and their tests ask it what a server can do, and know Cassandra's
-/// names alone.
+/// The rows of `system_views.settings`. They use Cassandra's setting names, because clients and their tests query these
+/// to detect a server's features.
 final class ShownSettings {
     /// Settings of Cassandra that have one value here.
     private static final Map<String, String> FIXED =

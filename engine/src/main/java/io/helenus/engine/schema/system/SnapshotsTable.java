@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// `system_views.snapshots`: what `nodetool listsnapshots` shows, asked of the disk for each read.
+/// `system_views.snapshots`: what `nodetool listsnapshots` shows, read from disk for each query.
 public final class SnapshotsTable extends ListedTable<SnapshotsTable.Row> {
     private static final TableSchema SCHEMA =
             SystemSchema.view("snapshots", "available snapshots")

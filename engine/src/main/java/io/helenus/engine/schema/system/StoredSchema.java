@@ -8,7 +8,7 @@ import io.helenus.engine.schema.WholeSchemaCodec;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 
-/// A whole schema as bytes, without the keyspaces that are code: whoever reads it has its own.
+/// Encodes a whole schema without the built-in keyspaces, which the reader defines in its own code.
 public final class StoredSchema {
     private static final WholeSchemaCodec CODEC =
             new WholeSchemaCodec(SystemSchema.replicatedKeyspaces());

@@ -12,8 +12,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.UUID;
 
-/// The keyspaces that every node has from its first moment, and the schema of epoch 0, which holds
-/// nothing else.
+/// The system keyspaces, which every node has from its first startup, and the schema of epoch 0, which holds only
+/// these.
 public final class SystemSchema {
     /// Of a schema without a change. Clients take zero for "unknown", so it is something else, and the
     /// same on all nodes.

@@ -12,8 +12,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
-/// The tables of `system_views` that have a row for each stored table: what its requests cost and how large it
-/// is. Names and columns are Cassandra's.
+/// The tables of `system_views` that have a row for each stored table: its request metrics and its size. Names and
+/// columns are Cassandra's.
 public final class TableViews {
     /// What requests cost, in milliseconds.
     public enum Latency {

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// `system.built_views` and `system.view_builds_in_progress`: which materialized views have the rows that this node has
-/// of their tables; and `system_distributed.view_build_status`, which says that of each node.
+/// `system.built_views` and `system.view_builds_in_progress`, which show the materialized views that are built from
+/// this node's base rows, and `system_distributed.view_build_status`, which shows the same for every node.
 public final class ViewBuildTables {
     /// Of `system_distributed`.
     public static final String CLUSTER_TABLE = "view_build_status";

@@ -6,7 +6,7 @@ import io.helenus.engine.types.Wire;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Collects a row of a virtual table by names of columns.
+/// Builds a row of a virtual table by column name.
 final class VirtualRow {
     private final TableSchema table;
     private final byte[] @Nullable [] values;

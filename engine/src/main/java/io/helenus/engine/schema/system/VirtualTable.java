@@ -4,7 +4,7 @@ import io.helenus.engine.schema.TableSchema;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// A table whose rows are made when somebody reads it.
+/// A table whose rows are computed on each read.
 public interface VirtualTable {
     TableSchema schema();
 

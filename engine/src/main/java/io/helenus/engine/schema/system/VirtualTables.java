@@ -11,8 +11,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Which tables are computed, by id. A table of `system` or `system_schema` that nobody computes is
-/// empty, or stored: [SystemSchema#stored].
+/// The registry of virtual tables, by id. A table of `system` or `system_schema` that is not registered is either empty
+/// or stored ([SystemSchema#stored]).
 public final class VirtualTables {
     private final Map<UUID, VirtualTable> tables = new HashMap<>();
 

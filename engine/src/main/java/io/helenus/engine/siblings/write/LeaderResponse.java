@@ -5,7 +5,7 @@ import io.helenus.engine.siblings.Dot;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 
-/// What a leader has done with a draft. Integers are big-endian.
+/// A leader's response to a draft. Integers are big-endian.
 ///
 /// | field                    | type    | present                              |
 /// |--------------------------|---------|--------------------------------------|

@@ -33,8 +33,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Coordinates writes to tables with siblings: has a replica assign the dot, then replicates the version (protocol: see
-/// the package). Any thread.
+/// Coordinates writes to tables with siblings: asks a replica to assign the dot, then replicates the version (protocol:
+/// see the package). Any thread.
 public final class SiblingWrites {
     /// Writes a mutation as in any other table.
     @FunctionalInterface

@@ -16,7 +16,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// The file system that paths belong to. Stateless.
+/// Implements the storage file system with `java.nio.file`, on the file system of each path. Stateless.
 public final class NioStorageFiles implements StorageFiles {
     private final ChannelFiles channels = new ChannelFiles();
 

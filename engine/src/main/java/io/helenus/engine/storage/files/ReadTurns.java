@@ -7,8 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 
-/// Has virtual threads read from the disk in turns, so many at a time. Platform threads need none: there are only as
-/// many as may read. Without this, each read of a virtual thread that waits would make the JVM start one more thread.
+/// Limits the number of concurrent disk reads by virtual threads. Without the limit, each blocked read of a virtual
+/// thread would make the JVM start another carrier thread. Platform threads need no limit, because their number is
+/// already bounded.
 public final class ReadTurns extends ForwardingFiles {
     /// For each read by itself: a thread that holds one waits for nothing but the disk.
     private final Semaphore turns;

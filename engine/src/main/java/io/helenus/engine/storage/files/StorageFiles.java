@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// All that storage needs of a file system; the seam at which tests let a disk fail or crash.
+/// The file system operations that storage needs. Tests implement it to inject disk failures and crashes.
 public interface StorageFiles extends SSTableFiles {
     /// Opens an existing file; what is written goes to its end. It can be read, too.
     BlockFile openToAppend(Path path) throws IOException;

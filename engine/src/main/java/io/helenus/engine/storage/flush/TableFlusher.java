@@ -27,17 +27,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Switches a table's memtable and flushes the switched-out memtables to SSTables, in order.
 ///
-/// A switch puts a new memtable into the View and closes the old one's write group; any thread does
-/// that, without I/O. The log position is taken *before* the new memtable can be written to, so every
-/// write that goes there has a higher one: what the flush releases and what replay leaves out are in
-/// the old memtable. (Writes of the old group may have higher positions, too; they are replayed
-/// although they have been flushed, which changes nothing.)
+/// A switch puts a new memtable into the View and closes the write group of the old one. Any thread may do that,
+/// without I/O. The log position is taken *before* the new memtable accepts writes, so all its writes have higher
+/// positions, and everything that the flush releases and replay skips is in the old memtable. (Writes of the old group
+/// may have higher positions too. They are replayed although they were flushed, which is harmless.)
 ///
-/// When the group has drained, the step is due. Steps are run by one executor thread at a time, the
-/// oldest first, so replay positions only grow. But a truncation that keeps no snapshot goes before flushes
-/// of what it takes away: there is no need of them, and on a full disk they would fail. A step that fails
-/// stays; the next tick tries again. Not so a truncation: who asked for it hears that it failed, so it must
-/// not happen later. What it was to remove from memory is flushed instead.
+/// A step is ready when its write group has drained. One executor thread at a time runs the steps, oldest first, so
+/// replay positions only increase. The exception is a truncation without a snapshot, which runs before the flushes of
+/// the data that it removes: they are unnecessary, and would fail on a full disk. A failed step stays queued and is
+/// retried on the next tick. A failed truncation is not retried, because its caller has received the failure; the
+/// memtables that it would have discarded are flushed instead.
 public final class TableFlusher {
     private final TableStore table;
     private final StorageEngine engine;

@@ -2,11 +2,11 @@ package io.helenus.engine.storage.manifest;
 
 import java.util.regex.Pattern;
 
-/// A file beside an SSTable that was made of it or with it, such as a part of an index. It comes, goes and is
-/// linked into snapshots with its SSTable.
+/// A file that is derived from an SSTable or written with it, such as an index part. It is added, removed and linked
+/// into snapshots together with its SSTable.
 ///
-/// @param kind what it is: up to 16 small letters
-/// @param id tells components of one kind apart, as the number of an index does
+/// @param kind the type of the component: up to 16 lower-case letters
+/// @param id distinguishes components of one kind, such as the number of an index
 /// @param checksum CRC32C of the whole file
 public record Component(String kind, int id, long bytes, int checksum) {
     private static final Pattern KIND = Pattern.compile("[a-z]{1,16}");

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// The manifest of one table, open for appending (format: see the package). Any thread may call it;
-/// calls that change it take turns and do I/O.
+/// The manifest of one table, open for appending (format: see the package). Thread-safe; calls that change it are
+/// serialized and do I/O.
 public final class Manifest implements AutoCloseable {
     public static final String FILE_NAME = "manifest";
 

@@ -5,8 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;
 
-/// Changes to a table's files that take effect together. Put together, then given to
-/// [Manifest#append]; one thread.
+/// Changes to a table's files that take effect atomically. One thread builds the edit and passes it to
+/// [Manifest#append].
 public final class ManifestEdit {
     static final int ADD = 1;
     static final int REMOVE = 2;

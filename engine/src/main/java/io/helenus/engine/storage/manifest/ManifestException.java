@@ -2,7 +2,7 @@ package io.helenus.engine.storage.manifest;
 
 import java.nio.file.Path;
 
-/// A manifest contradicts itself, so nobody knows what the table consists of: it does not start.
+/// A manifest is corrupt. The table's set of SSTables is unknown, so the table cannot be opened.
 public final class ManifestException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -3,14 +3,14 @@ package io.helenus.engine.storage.manifest;
 import java.util.List;
 import java.util.Objects;
 
-/// One SSTable as the manifest knows it. Enough to know whom it concerns even if it cannot be opened.
-/// The keys are not to be changed by anyone.
+/// The manifest's entry for one SSTable. It is enough to identify the affected keys even if the file cannot be opened.
+/// The key arrays must not be modified.
 ///
 /// @param checksum CRC32C of the whole file
-/// @param level of leveled compaction, else 0
+/// @param level for leveled compaction, else 0
 /// @param repairedAt milliseconds, 0 if it is not repaired
 /// @param lastKey inclusive
-/// @param components files beside it that belong to it
+/// @param components the files that accompany it
 @SuppressWarnings("ArrayRecordComponent") // compared by generation only
 public record ManifestFile(
         long generation,

@@ -100,7 +100,7 @@ final class ManifestFormat {
                     file, 0, "the file has only %d bytes".formatted(bytes.length));
         }
         if (ByteWriter.getInt(bytes, 0) != MAGIC) {
-            throw new ManifestException(file, 0, "this is no manifest");
+            throw new ManifestException(file, 0, "the file is not a manifest");
         }
         if (ByteWriter.getInt(bytes, HEADER_CRC_AT) != crc(bytes, 0, HEADER_CRC_AT)) {
             throw new ManifestException(file, HEADER_CRC_AT, "the header's checksum is wrong");

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What all edits so far add up to. Belongs to its [Manifest].
+/// The state that results from applying all edits so far. Owned by its [Manifest].
 final class ManifestState {
     final SortedMap<Long, ManifestFile> files = new TreeMap<>();
     final SortedSet<Long> removed = new TreeSet<>();

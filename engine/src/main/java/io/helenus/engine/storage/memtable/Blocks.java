@@ -4,7 +4,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
-/// Numbers in the blocks of a [StripeMemory]. They are written before a block can be reached.
+/// Reads and writes numbers in the blocks of a [StripeMemory]. They are written before the block is published.
 final class Blocks {
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());

@@ -6,10 +6,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// The chunks of memory that a node's memtables are made of. What a flushed memtable gives back, the
-/// next one takes: in the long run writes produce no garbage, and as the collector has moved a chunk
-/// to where old objects live, it never copies it again. Chunks come as bytes and as 32-bit words, and
-/// hold whatever their last user left in them. Any thread; nobody waits.
+/// The pool of memory chunks for a node's memtables. New memtables reuse the chunks of flushed ones, so in the steady
+/// state writes produce no garbage, and the collector never copies a chunk again once it is in the old generation.
+/// Chunks are arrays of bytes or of 32-bit words, and are not cleared between uses. Thread-safe and non-blocking.
 public final class ChunkPool {
     static final int CHUNK_BYTES = 64 << 10;
     static final int CHUNK_WORDS = CHUNK_BYTES / Integer.BYTES;

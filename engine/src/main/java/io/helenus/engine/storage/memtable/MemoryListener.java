@@ -1,7 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
-/// Told how the memory of memtables changes, in steps of some kilobytes. Any writer's thread runs it,
-/// event loops included.
+/// Receives changes in the memory use of memtables, in steps of a few kilobytes. Called on any writing thread,
+/// including event loops.
 @FunctionalInterface
 public interface MemoryListener {
     void changed(long bytes);

@@ -14,39 +14,37 @@ import org.jspecify.annotations.Nullable;
 
 /// The newest writes of one table, in memory and in key order.
 ///
-/// **Structure.** The token range is cut into stripes, contiguous and equally wide; a stripe is made
-/// when it gets its first write. In a stripe all partitions are one singly linked list in key order,
-/// and a directory, indexed by the token bits below the stripe's, points to the first partition of
-/// each of its slots. As tokens are uniform, a look-up takes one or two steps, and a scan in key order
-/// is a walk along the list. The directory doubles when there is more than one partition per slot. A
-/// partition holds its only entry directly, or a skip list ([RowList]) once there are several, and its
-/// range deletions as one immutable structure ([RangeDeletions]).
+/// **Structure.** The token range is divided into contiguous stripes of equal width; a stripe is created on its first
+/// write. The partitions of a stripe form a singly linked list in key order. A directory, indexed by the token bits
+/// below those of the stripe, points to the first partition of each slot. Tokens are uniformly distributed, so a lookup
+/// takes one or two steps, and a scan in key order follows the list. The directory doubles when there is more than one
+/// partition per slot. A partition holds a single entry directly and several in a skip list ([RowList]), and holds its
+/// range deletions in one immutable structure ([RangeDeletions]).
 ///
-/// **Writing.** A stripe has at most one writer at a time, the *holder*, who has set its `busy` flag.
-/// A thread that finds it set leaves its mutation in the stripe's queue and goes on; the holder applies
-/// what is queued before it lets go, and looks once more after that, so nothing is left behind. No
-/// thread ever waits. A mutation is applied exactly as it stands in the commit log.
+/// **Writing.** A stripe has at most one writer at a time, the *holder*, which has set its `busy` flag. A thread that
+/// finds the flag set adds its mutation to the stripe's queue and continues. The holder applies the queued mutations
+/// before it clears the flag, and checks the queue again afterwards, so none is missed. No thread ever blocks. A
+/// mutation is applied exactly as it is encoded in the commit log.
 ///
-/// **Visibility.** A holder installs new versions (of entries, of a partition's deletions) with the
-/// stripe's published sequence plus one, and publishes that sequence when the whole mutation is in. A
-/// reader takes a stripe's published sequence once and sees of everything the newest version that is
-/// not newer. So it sees all of a mutation or nothing of it, and no lock is taken.
+/// **Visibility.** The holder installs new versions of entries and of a partition's deletions with the stripe's
+/// published sequence plus one, and publishes that sequence when the whole mutation is applied. A reader reads the
+/// stripe's published sequence once, and then sees the newest version of each item at or below it. It therefore sees
+/// all of a mutation or none of it, without taking a lock.
 ///
-/// **Cutting version chains.** A version is superseded once a newer one is published, and given back
-/// when no reader is at an older sequence. Readers announce their sequence in a pin ([StripePin]); the
-/// holder looks at all pins once per 32 superseded versions or 32 KiB of them, and cuts.
+/// **Trimming version chains.** A version is superseded once a newer one is published, and is freed when no reader is
+/// at an older sequence. Readers publish their sequence in a pin ([StripePin]). The holder checks all pins and trims
+/// the chains once per 32 superseded versions or 32 KiB of them.
 ///
-/// **Memory.** Partitions, entries and versions are records in large arrays ([StripeMemory]), only range
-/// deletions are objects: the collector has nothing to trace and nothing to move. Nothing is ever
-/// removed but superseded versions, whose place newer ones take; all chunks go back to the node's
-/// [ChunkPool] when the last View with this memtable is unpinned ([#free]). [#bytes] counts chunks and
-/// objects.
+/// **Memory.** Partitions, entries and versions are records in large arrays ([StripeMemory]), and only range deletions
+/// are objects, so the collector has almost nothing to trace or move. Only superseded versions are ever removed, and
+/// newer ones reuse their space. All chunks return to the node's [ChunkPool] when the last View with this memtable is
+/// unpinned ([#free]). [#bytes] counts chunks and objects.
 ///
-/// **Indexes.** A stripe has a part of each index of the table ([PostingRuns]), and adds to it before it
-/// publishes what it is about. Nothing is taken out: who looks into it finds rows that may have changed since.
+/// **Indexes.** A stripe has a part of each of the table's indexes ([PostingRuns]), and adds a posting before it
+/// publishes the indexed data. Postings are never removed, so a search may find rows that have changed since.
 ///
-/// **Threads.** Any thread writes and reads. The flusher reads after the write group has drained, when
-/// nothing changes any more.
+/// **Threads.** Any thread may write and read. The flusher reads after the write group has drained, when the memtable
+/// no longer changes.
 public final class Memtable {
     /// Enough for the loops of a large machine to seldom meet in one.
     public static final int STRIPE_BITS = 7;

@@ -7,12 +7,12 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
 
-/// Walks over a range of a memtable in either direction. Reused through [#open]; one thread. While it
-/// is in a stripe it pins the sequence that it found there.
+/// A cursor over a range of a memtable, in either direction. While it is in a stripe, it pins the sequence that it read
+/// on entering. Reusable through [#open]; not thread-safe.
 ///
-/// Within a partition it merges two sorted walks, that over the entries and that over the bounds of
-/// range deletions. What is stored is shown, also where a deletion shadows it. At the end, before and
-/// after are the deletion that goes on behind the range: a range without any item may lie in one.
+/// Within a partition it merges two sorted sequences: the entries, and the bounds of range deletions. It emits entries
+/// as stored, even if a deletion shadows them. At the end, the before and after deletions are the deletion that extends
+/// beyond the range, because even an empty range may be covered by one.
 public final class MemtableCursor implements RowCursor {
     private static final byte[] NOTHING = {};
 

@@ -6,8 +6,8 @@ import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;
 
-/// The postings of a memtable, one stripe after the other: as stripes are ranges of tokens, those of one term come
-/// in the order of their places. Whoever walks holds a View with the memtable.
+/// Iterates over the postings of a memtable, stripe by stripe. Stripes are token ranges, so the postings of one term
+/// are in position order. The caller must hold a View that contains the memtable.
 public final class MemtablePostings implements Postings {
     private static final byte[] NOTHING = {};
     private static final int STRIPES_PER_SAMPLE = 16;

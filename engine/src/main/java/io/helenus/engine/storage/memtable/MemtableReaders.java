@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 
-/// The pins of all readers of a node's memtables. Readers register seldom (once per cursor object, and
-/// those are pooled), holders look through all of them when they cut version chains. A pin that is given
-/// up waits for the next reader, so there are as many as there were at a time.
+/// The pins of all readers of a node's memtables. Readers register rarely (once per cursor object, and cursors are
+/// pooled); a stripe's holder scans all pins when it trims version chains. A released pin is reused by the next reader,
+/// so the number of pins is the peak number of readers.
 public final class MemtableReaders {
     private static final int PINS_FIRST = 16;
 

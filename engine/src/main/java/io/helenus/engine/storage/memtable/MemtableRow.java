@@ -2,7 +2,7 @@ package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.RowCursor;
 
-/// What a memtable says about one entry. Reused; one thread.
+/// The result of looking up one entry in a memtable. Reusable; not thread-safe.
 public final class MemtableRow {
     final RangeDeletions.Walk walk = new RangeDeletions.Walk();
     private byte[] value = {};

@@ -6,10 +6,11 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// The part of an index that a stripe has: postings in a few sorted runs, which are merged as new ones come. That reads and writes memory in order, where a tree or a list would go from place to place for each write.
+/// One stripe's part of an index: postings in a few sorted runs, which are merged as new ones are added. This accesses
+/// memory sequentially, whereas a tree or a list would need random accesses for each write.
 ///
-/// The holder adds. A reader takes the state that there is: what was added before is in it, and what it consists of
-/// does not change any more, but for new postings behind those that it counts. A posting that was added again is there
+/// Only the stripe's holder adds postings. A reader takes the current state, which contains all postings added before.
+/// That state is immutable, except for postings appended beyond its count. A posting that was added repeatedly occurs
 /// more than once.
 final class PostingRuns {
     private static final VarHandle COUNT;

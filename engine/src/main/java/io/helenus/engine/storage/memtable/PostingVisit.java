@@ -2,8 +2,8 @@ package io.helenus.engine.storage.memtable;
 
 import io.helenus.sstable.model.RowKeys;
 
-/// Goes to all postings of a memtable between two keys, in no order: for who looks at each anyway. Whoever does holds a
-/// View with the memtable.
+/// Visits all postings of a memtable between two keys in no particular order, for callers that examine every posting
+/// anyway. The caller must hold a View that contains the memtable.
 public abstract class PostingVisit {
     private byte[] from = {};
     private byte[] to = {};

@@ -3,7 +3,7 @@ package io.helenus.engine.storage.memtable;
 import io.helenus.engine.storage.memtable.PostingRuns.Run;
 import io.helenus.engine.storage.memtable.PostingRuns.State;
 
-/// The postings of a stripe in order, out of all of its runs. Opened again for one stripe after the other; one thread.
+/// Iterates over the postings of a stripe in order, by merging its runs. Reopened for each stripe; not thread-safe.
 final class PostingWalk {
     private static final int SPARE = 4;
 

@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The range deletions of one partition, immutable. They are kept as what they add up to: bounds in
-/// ascending order, and after each the newest deletion that is in force up to the next, with the latest
-/// deletion time of all that are. After the last bound there is none, and no bound is without a change.
+/// The range deletions of one partition. Immutable. They are stored merged, as bounds in ascending order. Each bound
+/// carries the newest deletion in force up to the next bound, with the latest deletion time of all deletions that cover
+/// that interval. No deletion is in force after the last bound, and every bound changes the deletion.
 ///
-/// The bounds lie in chunks. An insert copies the chunks that it touches and the array of chunks, so
-/// a partition with 100 000 bounds pays for some thousand references, not for all its bounds.
+/// The bounds are stored in chunks. An insert copies only the chunks that it touches and the array of chunks, so for a
+/// partition with 100 000 bounds it copies a few thousand references instead of all bounds.
 final class RangeDeletions {
     private static final int CHUNK_BOUNDS_MAX = 64;
     private static final int BOUND_BYTES = 12 + 4 + 8 + 4; // array header, reference, two numbers

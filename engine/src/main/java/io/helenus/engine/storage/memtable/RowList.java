@@ -2,15 +2,15 @@ package io.helenus.engine.storage.memtable;
 
 import java.util.Arrays;
 
-/// The entries of a partition that has more than one: a skip list with links in both directions, in
-/// the words of a [StripeMemory]. The stripe's holder alone changes it and removes nothing. Readers
-/// take no lock: a reader's sequence was published after everything that it may see had been linked,
-/// forwards, backwards and above, so a link that it misses leads only to what it may not see.
+/// The entries of a partition that has more than one: a doubly linked skip list in the words of a [StripeMemory]. Only
+/// the stripe's holder changes it, and nothing is removed. Readers take no lock. A reader's sequence was published
+/// after all entries visible to it had been linked in both directions and on all levels, so a link that it misses leads
+/// only to entries that it must not see.
 ///
 /// | record | words      | meaning                                                                |
 /// |--------|------------|------------------------------------------------------------------------|
 /// | list   | 1          | levels in use                                                          |
-/// |        | 1          | levels that there is room for, L                                       |
+/// |        | 1          | capacity in levels, L                                                  |
 /// |        | L          | first node of each level                                               |
 /// |        | L          | last node of each level, or the list itself; the holder's              |
 /// | node   | 2          | entry                                                                  |
@@ -18,8 +18,8 @@ import java.util.Arrays;
 /// |        | 1          | previous node, 0 at the first                                          |
 /// |        | its levels | next node at level 1 and up                                            |
 ///
-/// A list that needs more levels moves to a larger record; who still reads the old one is at a sequence
-/// that nothing newer concerns.
+/// A list that needs more levels moves to a larger record. A reader that still uses the old record is at a sequence for
+/// which the newer entries are invisible.
 final class RowList {
     static final int LEVELS_MAX = 16;
 

@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// A contiguous token range of a memtable; [Memtable] explains how it works. Fields marked as the
-/// holder's belong to whoever has set `busy`.
+/// A contiguous token range of a memtable; [Memtable] explains the design. Fields marked as the holder's are owned by
+/// the thread that has set `busy`.
 final class Stripe {
     private static final VarHandle PUBLISHED;
     private static final VarHandle BUSY;

@@ -7,11 +7,11 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
-/// The memory of one stripe: what the partitions and entries of a memtable are made of, instead of
-/// objects. The collector sees some large arrays without references, whatever the number of rows.
+/// The memory of one stripe, which stores partitions and entries as records instead of objects. The collector sees only
+/// a few large arrays without references, whatever the number of rows.
 ///
-/// **Words** are 32-bit numbers that link things and change while readers look on: they are read with
-/// acquire and set with release. A record of words is named by the index of its first one.
+/// **Words** are 32-bit links that change while readers are active, so they are read with acquire and written with
+/// release semantics. A record of words is addressed by the index of its first word.
 ///
 /// | record    | word | meaning                                                             |
 /// |-----------|------|---------------------------------------------------------------------|
@@ -24,8 +24,8 @@ import java.util.Arrays;
 /// | entry     | 0    | block of its position: u32 length, bytes                            |
 /// |           | 1    | block of its newest version                                         |
 ///
-/// Lists are [RowList]'s. **Blocks** are bytes that do not change from when they can be reached until
-/// they are given back. A block is named by its offset in units of eight bytes. That of a version:
+/// [RowList] describes the records of lists. **Blocks** are bytes that are immutable from their publication until they
+/// are freed. A block is addressed by its offset in units of eight bytes. The block of a version is:
 ///
 /// | field    | type | meaning                                                                  |
 /// |----------|------|--------------------------------------------------------------------------|
@@ -34,12 +34,12 @@ import java.util.Arrays;
 /// | length   | i32  | of the value                                                             |
 /// | value    | n    | an entry, see [io.helenus.sstable.model]                                 |
 ///
-/// Both kinds lie in chunks that double in size up to those of the [ChunkPool], so a stripe with three
-/// rows is small; a block that is larger than half of such a chunk is a chunk by itself. Versions that
-/// are given back are used again, by size. 0 names nothing.
+/// Words and blocks are stored in chunks that double in size up to the chunk size of the [ChunkPool], so a stripe with
+/// few rows is small. A block larger than half of such a chunk gets its own chunk. Freed versions are reused by size.
+/// Address 0 is null.
 ///
-/// The stripe's holder allocates and sets; readers who follow only what was published to them, or what
-/// they reach from there, find all chunks in place.
+/// Only the stripe's holder allocates and writes. A reader that follows only published addresses, and those reachable
+/// from them, always finds their chunks in place.
 final class StripeMemory {
     static final int PARTITION_WORDS = 8;
     static final int ROWS_ONE = 1;

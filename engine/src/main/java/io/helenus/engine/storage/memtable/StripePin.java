@@ -3,8 +3,8 @@ package io.helenus.engine.storage.memtable;
 import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
 
-/// Says to the writers of a stripe which sequence one reader is at. Set and cleared by its reader,
-/// read by every holder that wants to cut version chains.
+/// Publishes the sequence at which one reader reads a stripe. The reader sets and clears it, and a stripe's holder
+/// reads it before trimming version chains.
 final class StripePin {
     private volatile @Nullable Stripe stripe;
     private volatile long sequence;

@@ -9,7 +9,7 @@ import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The parts of all indexes that a stripe has. The holder's, but for [#of].
+/// One stripe's parts of all indexes. Only the stripe's holder uses it, except for [#of].
 final class StripePostings extends PostingCollector {
     private final Memtable memtable;
     private final List<IndexedTerms> indexes;

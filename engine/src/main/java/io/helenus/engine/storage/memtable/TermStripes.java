@@ -5,9 +5,9 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/// In which stripes of a memtable an index has postings of a term, so that a look-up need not go through all. Bits
-/// for each stripe, found by a hash of the term: a stripe may be named in vain, and is never left out. Any thread
-/// adds and asks; nothing is taken out.
+/// Records which stripes of a memtable may have postings of a term, so that a lookup can skip the others. A hash of the
+/// term selects a bit for each stripe, so there are false positives but no false negatives. Bits are never cleared.
+/// Thread-safe.
 final class TermStripes {
     private static final VarHandle MASK = MethodHandles.arrayElementVarHandle(long[].class);
     private static final int SLOTS_FIRST = 128;

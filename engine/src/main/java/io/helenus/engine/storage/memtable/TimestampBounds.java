@@ -4,7 +4,7 @@ import io.helenus.sstable.model.ElementView;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowView;
 
-/// The oldest timestamp among what a cursor shows. One thread.
+/// Finds the oldest timestamp among the items of a cursor. Not thread-safe.
 final class TimestampBounds {
     private final ElementView element = new ElementView();
     private long min = Long.MAX_VALUE;

@@ -2,8 +2,8 @@ package io.helenus.engine.storage.memtable;
 
 import org.jspecify.annotations.Nullable;
 
-/// What the deletions of a partition are from one sequence on. The chain goes from new
-/// to old and is cut by the stripe's holder where no reader can go any more.
+/// One version of a partition's deletions, valid from a given sequence. The chain runs from newest to oldest, and the
+/// stripe's holder trims the versions that no reader can reach.
 final class Version<T> {
     final long sequence;
 

@@ -5,15 +5,15 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/// The writes that are on their way into one memtable. A write enters before its commit-log append and
-/// leaves after it was applied, on whichever thread applies it; when the memtable is switched, the
-/// group is closed and whoever flushes is told when the last write has left. So a memtable that is
-/// being flushed holds every write whose log position its flush will release.
+/// Tracks the in-flight writes to one memtable. A write enters the group before its commit log append, and leaves after
+/// it is applied, on the thread that applies it. Switching the memtable closes the group, and the flusher is notified
+/// when the last write has left. A memtable that is being flushed therefore holds every write whose log position the
+/// flush will release.
 ///
-/// Entering and leaving are one atomic addition each, on a counter that few threads share. A writer
-/// adds before it looks whether the group is closed, and the closer closes before it adds up: one of
-/// the two sees the other. A sum of zero after closing is final, as nobody can enter any more and
-/// each write's arrival is counted before its departure.
+/// Entering and leaving are one atomic addition each, on a counter that few threads share. A writer increments before
+/// it checks whether the group is closed, and the closing thread closes before it sums the counters, so one of the two
+/// sees the other. A sum of zero after closing is final, because no write can enter any more and each write's entry is
+/// counted before its exit.
 public final class WriteGroup {
     private static final int CELLS = 8;
     private static final int STRIDE = 16; // two cache lines apart

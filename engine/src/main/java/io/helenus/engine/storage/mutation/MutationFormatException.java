@@ -3,7 +3,7 @@ package io.helenus.engine.storage.mutation;
 import io.helenus.engine.error.NewerVersionException;
 import org.jspecify.annotations.Nullable;
 
-/// Bytes that are no mutation, or one of a version that this program does not know.
+/// A mutation is malformed, or has a version that this release does not support.
 public final class MutationFormatException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,8 +1,8 @@
 package io.helenus.engine.storage.mutation;
 
-/// Told what became of a write that could not be finished at once. Runs once, on a thread of somebody
-/// else's (another event loop, the commit log's sync agent), never within the call that started the
-/// write: it must be short, must not throw, and re-posts to its own loop whatever else there is to do.
+/// Receives the result of a write that could not complete immediately. It runs once, on another thread (another event
+/// loop, or the commit log's sync agent), and never within the call that started the write. It must be short, must not
+/// throw, and must post any further work to its own event loop.
 public interface WriteCallback {
     /// The write is in the commit log, as its sync mode demands, and readers see it.
     void applied();

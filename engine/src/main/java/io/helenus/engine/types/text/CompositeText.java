@@ -9,9 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// Values of `CompositeType` and `DynamicCompositeType` written as text, as in `'1:a'` and `'i@1:s@a'`: components between
-/// colons, a backslash before a colon that is meant, and in dynamic ones the alias or the class of each before
-/// an `@`. The last component may be `!`: then the value is the end of all those that begin so.
+/// The text form of `CompositeType` and `DynamicCompositeType` values, as in `'1:a'` and `'i@1:s@a'`. Colons separate
+/// the components, and a backslash escapes a literal colon. In a dynamic composite, each component begins with its
+/// alias or class and an `@`. If the last component is `!`, the value is the upper bound of all values with that
+/// prefix.
 ///
 /// | bytes of a component | |
 /// |---|---|
@@ -32,7 +33,7 @@ public final class CompositeText {
             String component = components.get(i);
             if (component.equals(END)) {
                 if (i == 0) {
-                    throw new InvalidValueException("Nothing stands before the '!' of " + text);
+                    throw new InvalidValueException("No component precedes the '!' in " + text);
                 }
                 out.array()[out.length() - 1] = 1;
                 break;

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
-/// Constants of native types to bytes. Stateless.
+/// Converts literals of native types to bytes. Stateless.
 public final class Literals {
     private static final byte[] EMPTY = {};
     private static final Pattern UUID_TEXT =

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/// Tuples written as text, as in `'1:a:@'`: components between colons, `@` for null, and a backslash before
-/// a colon or an `@` that is meant. Components may be left out at the end.
+/// The text form of tuples, as in `'1:a:@'`. Colons separate the components, `@` is null, and a backslash escapes a
+/// literal colon or `@`. Trailing components may be omitted.
 public final class TupleText {
     private TupleText() {}
 

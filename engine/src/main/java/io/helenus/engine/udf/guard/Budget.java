@@ -2,8 +2,9 @@ package io.helenus.engine.udf.guard;
 
 import java.util.function.LongSupplier;
 
-/// What one call of a function may use. The bytecode of functions counts on it: a step for each jump back, many for
-/// each call, bytes for whatever is made. One for each thread, used again for each call.
+/// The time and memory budget of one function call. The instrumented bytecode charges one step for each backward jump,
+/// several steps for each call, and bytes for each allocation. Each thread has one instance, which it reuses for every
+/// call.
 public final class Budget {
     private static final ThreadLocal<Budget> OF_THREAD = ThreadLocal.withInitial(Budget::new);
 
@@ -16,7 +17,7 @@ public final class Budget {
     /// What a method of the library may take.
     private static final int STEPS_OF_CALL = 64;
 
-    public static final String NO_MEMORY_LEFT = "found no memory that other functions had left";
+    public static final String NO_MEMORY_LEFT = "exhausted the memory shared by all functions";
 
     /// What a small object takes.
     public static final int BYTES_OF_OBJECT = 32;

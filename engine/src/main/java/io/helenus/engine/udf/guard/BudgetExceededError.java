@@ -1,6 +1,6 @@
 package io.helenus.engine.udf.guard;
 
-/// A function has used up its time or memory. An error, and none that a function can catch.
+/// A function has exceeded its time or memory budget. It is an `Error`, and functions cannot catch it.
 public final class BudgetExceededError extends Error {
     private static final long serialVersionUID = 1;
 

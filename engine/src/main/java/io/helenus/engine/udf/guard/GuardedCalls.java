@@ -6,12 +6,12 @@ import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// What functions call instead of methods that may take more time or memory than their arguments are large: each has
-/// its costs paid before it begins, as nothing can end it then.
+/// Replacements for library methods whose time or memory is not bounded by the size of their arguments. Each charges
+/// its cost in advance, because a library call cannot be aborted.
 ///
-/// A method `name(Owner self, …)` stands for the method of that name of its first parameter's type, and of all
-/// subtypes; `Owner_name(…)` for a static one. Those of texts, collections and numbers are in [GuardedTexts],
-/// [GuardedCollections] and [GuardedNumbers].
+/// A method `name(Owner self, …)` replaces the method of that name in the type of its first parameter and in all
+/// subtypes; `Owner_name(…)` replaces a static method. The replacements for strings, collections and numbers are in
+/// [GuardedTexts], [GuardedCollections] and [GuardedNumbers].
 @SuppressWarnings({"unused", "MethodName"}) // as the methods that they stand for
 public final class GuardedCalls {
     private static final int BYTES_OF_DIGEST = 512;

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 
-/// As [GuardedCalls], for numbers of any length: those that a function has are small, so these can only make one that
-/// is not.
+/// As [GuardedCalls], for `BigInteger` and `BigDecimal`. The numbers that a function holds are limited in size, so the
+/// risk in these methods is that they produce one that is too large.
 @SuppressWarnings({"unused", "MethodName"}) // as the methods that they stand for
 public final class GuardedNumbers {
     private GuardedNumbers() {}

@@ -6,7 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// As [GuardedCalls], for texts. Regular expressions read texts through [SteppedText], which counts.
+/// As [GuardedCalls], for strings. Regular expressions read their input through [SteppedText], which charges the
+/// budget.
 @SuppressWarnings({"unused", "MethodName", "JdkObsolete"}) // as the methods that they stand for
 public final class GuardedTexts {
     /// A format asks for wider fields by mistake.

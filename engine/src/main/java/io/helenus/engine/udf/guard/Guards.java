@@ -8,8 +8,8 @@ import java.util.Comparator;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// What the bytecode of functions calls besides: before arrays and objects are made, and after methods that make
-/// something. `newOwner(argument)` looks at the argument of a constructor.
+/// The other hooks that instrumented functions call: before arrays and objects are allocated, and after methods that
+/// allocate. `newOwner(argument)` checks the argument of a constructor.
 @SuppressWarnings({"unused", "MethodName"}) // called by generated code
 public final class Guards {
     /// Arithmetic on numbers takes the square of their length.

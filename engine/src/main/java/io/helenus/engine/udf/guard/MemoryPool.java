@@ -2,7 +2,8 @@ package io.helenus.engine.udf.guard;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/// What all functions that run at a time and all states of aggregates may take together, beyond the little that each has anyway. Any thread.
+/// The memory shared by all running functions and all aggregate states, beyond the small allowance that each has on its
+/// own. Thread-safe.
 public final class MemoryPool {
     private final AtomicLong bytesLeft;
 

@@ -1,7 +1,7 @@
 package io.helenus.engine.udf.guard;
 
-/// A text that counts how often it is looked at, so that an expression that tries the same again and again comes to
-/// an end. It holds no budget: within the state of an aggregate it may get to another thread.
+/// A character sequence that charges the budget for each access, so that a backtracking regular expression terminates.
+/// It holds no reference to a budget, because the state of an aggregate may carry it to another thread.
 final class SteppedText implements CharSequence {
     private static final int STEPS_PAID_TOGETHER = 256;
 

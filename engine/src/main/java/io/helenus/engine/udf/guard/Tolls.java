@@ -17,12 +17,13 @@ import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// What is paid before methods of the Java library are called as they are: one toll serves many overloads, where
+/// Charges the cost of Java library methods that are then called unchanged. One toll covers many overloads, whereas
 /// [GuardedCalls] would need a method for each.
 ///
-/// `Owner_name(…)` allows all methods of that name, of the class and its subtypes, whose first arguments it can take:
-/// the object itself first, unless the method is static or, as `Owner_new`, a constructor. `Object` takes primitives,
-/// too, and `Object...` all arguments. Of several that fit, the one with most parameters counts.
+/// `Owner_name(…)` allows all methods of that name, in the class and its subtypes, whose leading arguments it accepts.
+/// The first argument is the receiver, unless the method is static or a constructor (`Owner_new`). `Object` also
+/// accepts primitives, and `Object...` accepts all arguments. If several tolls match, the one with the most parameters
+/// applies.
 @SuppressWarnings({"unused", "MethodName"}) // called by generated code
 public final class Tolls {
     private static final int SLOT = 8;
@@ -229,7 +230,7 @@ public final class Tolls {
         String name = parts[0] + "-" + (parts.length > 1 ? parts[1] : "");
         payText(name);
         if (parts.length > 2 || !KnownLocales.NAMES.contains(name.toLowerCase(Locale.ROOT))) {
-            throw new BudgetExceededError("names a locale that is no known language and country");
+            throw new BudgetExceededError("uses a locale with an unknown language or country");
         }
     }
 

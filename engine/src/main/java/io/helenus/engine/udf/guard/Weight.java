@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// How much there is to look at in a value: about as many characters as its text has. Methods that go through all of
-/// a value, such as `hashCode`, have it weighed first, as collections may hold each other, or themselves.
+/// Estimates the cost of traversing a value, as roughly the length of its text. A value is weighed before methods that
+/// traverse all of it, such as `hashCode`, because collections may contain each other or themselves.
 final class Weight {
     private static final int DEPTH_MAX = 64;
     private static final int OF_NUMBER = 16;

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Measures a value by copying it at the expense of the budget. To look at it would not do: a list that was emptied
-/// keeps its array, and a view all of what it shows a part of. Collections stay of their kind, as a function may rely
-/// on their order or cast them. Stateless.
+/// Measures a value by copying it at the expense of the budget. Inspecting it would not be enough: an emptied list
+/// retains its array, and a view retains its whole backing collection. Collections keep their class, because a function
+/// may rely on their order or cast them. Stateless.
 public final class CompactCopy {
     private static final int SLOT = 8;
     private static final int ENTRY = 48;

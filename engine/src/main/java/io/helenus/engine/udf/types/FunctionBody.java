@@ -1,6 +1,6 @@
 package io.helenus.engine.udf.types;
 
-/// What the class of a function extends.
+/// The base class of compiled functions.
 public abstract class FunctionBody {
     /// A field, as functions name it.
     protected final UDFContext udfContext;

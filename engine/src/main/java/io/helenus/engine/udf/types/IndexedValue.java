@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Parts of a tuple or of a user type by their number, with the methods that functions written for Cassandra call.
-/// What is primitive is 0 or false for null. Setters return the value itself.
+/// Access to the components of a tuple or user type by index, with the methods that functions written for Cassandra
+/// call. Primitive getters return 0 or false for null. Setters return the value itself.
 ///
 /// @param <T> the value's own type
 @SuppressWarnings({

@@ -32,8 +32,8 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// Values of CQL as the Java objects that functions work with, and back. Stateless. Those of a function may be
-/// changed by it, and are its own.
+/// Converts between CQL values and the Java objects that functions use. Stateless. A function owns the objects that it
+/// receives, and may modify them.
 ///
 /// | CQL                                  | Java                                        |
 /// |--------------------------------------|---------------------------------------------|

@@ -8,8 +8,7 @@ import io.helenus.engine.types.TypeParser;
 import io.helenus.engine.types.UserType;
 import java.util.Map;
 
-/// What a function has as `udfContext`: it makes values of the tuples and user types that the function deals with.
-/// Immutable.
+/// The `udfContext` of a function, which creates values of the tuples and user types that the function uses. Immutable.
 public final class UDFContext {
     private final FunctionSchema function;
     private final Map<String, UserType> userTypes;

@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/// A value of a user type: its fields by number, and here by name.
+/// A value of a user type. Adds access by field name to the access by index.
 public final class UDTValue extends IndexedValue<UDTValue> {
     private final io.helenus.engine.types.UserType type;
 

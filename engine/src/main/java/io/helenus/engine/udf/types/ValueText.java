@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// A value as `toString()` of tuples and user types spells it in Cassandra's functions: a literal of CQL without spaces,
-/// with `NULL`, timestamps as numbers, and collections that are null as empty ones. The budget pays as it grows. One
-/// for each text.
+/// Formats a value like the `toString()` of tuples and user types in Cassandra's functions: a CQL literal without
+/// spaces, with `NULL`, timestamps as numbers, and null collections as empty ones. The budget is charged as the text
+/// grows. One instance for each text.
 final class ValueText {
     private final StringBuilder out = new StringBuilder();
 
