@@ -161,7 +161,7 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--network", default="127.0.34.")
     parser.add_argument("--nodes", type=int, default=1)
-    parser.add_argument("--seeds", default="1-80,116", help="ranges and numbers, such as 1-100,417")
+    parser.add_argument("--seeds", default="1-80,927", help="ranges and numbers, such as 1-100,417")
     parser.add_argument("--minutes", type=float, help="stop after this time")
     parser.add_argument("--verbose", action="store_true", help="print every request")
     arguments = parser.parse_args()

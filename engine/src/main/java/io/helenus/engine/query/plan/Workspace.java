@@ -12,14 +12,15 @@ import org.jspecify.annotations.Nullable;
 
 /// The reusable buffers in which a request is processed. Each thread that serves requests has its own.
 public final class Workspace {
+    private static final int SMALL_ROW_BYTES = 64 << 10;
+
     public final Evaluation evaluation;
     public final Slice slice = new Slice();
     public final ByteWriter partitionKey = Charge.writer(256, "a value");
     public final ByteWriter position = Charge.writer(256, "a value");
 
-    /// Not charged: it holds a copy of one value that is accounted for already, and a write of the largest size must fit
-    /// the limit of a small heap.
-    public final ByteWriter value = new ByteWriter(1024);
+    /// The row or element that is being encoded.
+    public final ByteWriter value = new ByteWriter(1024, this::chargeValue);
 
     public final ByteWriter path = Charge.writer(64, "a value");
 
@@ -41,6 +42,14 @@ public final class Workspace {
 
     /// Set while a statement that does several things to a list writes a row.
     @Nullable ListEdits listEdits;
+
+    /// The first large value is accounted for already, and a write of the largest size must fit the limit of a small heap.
+    /// Further ones may be copies of it. Half is charged, because one small cell after it doubles the buffer.
+    private void chargeValue(int growth) {
+        if (value.length() > SMALL_ROW_BYTES) {
+            Charge.memory(growth / 2, "a row");
+        }
+    }
 
     StoredValues stored() {
         if (stored == null) {
