@@ -93,8 +93,7 @@ class InputEncodingTest {
         assertThat(shell.run("", "-f", "s.cql")).isEqualTo(1);
         assertThat(shell.err)
                 .isEqualTo(
-                        "s.cql:2:35: 0xfc (byte 73) is not text in UTF-8; --input-encoding says what"
-                                + " it is in\n");
+                        "s.cql:2:35: 0xfc (byte 73) is not text in UTF-8; set the encoding with --input-encoding\n");
         assertThat(shell.run("", "-e", "SOURCE 's.cql'")).isEqualTo(2);
         assertThat(shell.err).contains("s.cql:2:35: 0xfc");
         assertThat(shell.client.statements()).isEmpty();
