@@ -141,7 +141,7 @@ class InteractiveShellTest {
                 });
         assertThat(type("SELECT slow FROM t;\nSELECT id FROM t;\n")).isZero();
         assertThat(shell.out)
-                .contains("Interrupted; the server may still be executing the statement.")
+                .contains("Interrupted; the statement may still be running.")
                 .contains("(1 rows)");
     }
 

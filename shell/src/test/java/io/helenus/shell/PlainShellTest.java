@@ -98,8 +98,7 @@ class PlainShellTest {
                     throw new InterruptedException();
                 });
         assertThat(shell.type("SELECT slow FROM t;\nSELECT id FROM t;\n")).isZero();
-        assertThat(shell.err)
-                .isEqualTo("Interrupted; the server may still be executing the statement.\n");
+        assertThat(shell.err).isEqualTo("Interrupted; the statement may still be running.\n");
         assertThat(shell.out).contains("(1 rows)");
     }
 

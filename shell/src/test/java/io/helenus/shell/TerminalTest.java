@@ -124,7 +124,7 @@ class TerminalTest {
         press("SELECT slow FROM t;", ENTER);
         asked.await();
         press(CONTROL_C);
-        awaitEnd("Interrupted; the server may still be executing the statement.\ncqlsh>");
+        awaitEnd("Interrupted; the statement may still be running.\ncqlsh>");
         press("SELECT id FROM t;", ENTER);
         awaitEnd("(1 rows)\ncqlsh>");
     }

@@ -94,7 +94,7 @@ public final class PlainInput implements Conversation, DataLines {
         } catch (InterruptedException _) {
             output.say(""); // after ^C
             output.flush();
-            output.notice("Interrupted; the server may still be executing the statement.");
+            output.notice("Interrupted; the statement may still be running.");
         }
         return true;
     }

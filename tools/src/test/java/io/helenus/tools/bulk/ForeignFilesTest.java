@@ -211,14 +211,17 @@ class ForeignFilesTest {
         return Stream.of(
                 new Unclear(
                         "amt\n1,\"1,234\"\n",
-                        "column amt: '1,234' may be 1234 or 1.234: --decimal"),
+                        "column amt: '1,234' may be 1234 or 1.234: specify --decimal"),
                 new Unclear(
-                        "n\n1,\"1,234\"\n", "column n: '1,234' may be 1234 or 1.234: --decimal"),
-                new Unclear("n\n1,1.000\n", "column n: '1.000' may be 1000 or 1.000: --decimal"),
+                        "n\n1,\"1,234\"\n",
+                        "column n: '1,234' may be 1234 or 1.234: specify --decimal"),
+                new Unclear(
+                        "n\n1,1.000\n",
+                        "column n: '1.000' may be 1000 or 1.000: specify --decimal"),
                 new Unclear("n\n1,1.5\n", "column n: Unable to make int from '1.5'"),
                 new Unclear(
                         "amt,dbl\n1,1.234,\"0,5\"\n",
-                        "column amt: '1.234' may be 1234 or 1.234: --decimal"),
+                        "column amt: '1.234' may be 1234 or 1.234: specify --decimal"),
                 new Unclear("pic\n1,cafe\n", "column pic: 'cafe' may be Base64 or hexadecimal"),
                 new Unclear("big\n1,1.2345678901234568e+18\n", "its last digits were rounded away"),
                 new Unclear("day\n1,13.05.2024\n", "set the format with --date-format"),

@@ -104,7 +104,7 @@ class BothReadersTest {
                     list<text>      | [["a"]]                 | a value of type text
                     list<text>      | ["\\ud83d"]             | half of a surrogate pair
                     list<int>       | [100 200 300]           | a comma is expected after '100'
-                    frozen<event>   | {name: 'a', name: 'b'}  | field name is there twice
+                    frozen<event>   | {name: 'a', name: 'b'}  | field name appears twice
                     frozen<event>   | {day: 45000}            | as spreadsheets have it
                     bigint          | 4.71123E+11             | rounded away
                     float           | 1e39                    | it is beyond
