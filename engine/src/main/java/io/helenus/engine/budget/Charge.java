@@ -1,6 +1,7 @@
 package io.helenus.engine.budget;
 
 import io.helenus.sstable.model.ByteWriter;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,18 @@ public final class Charge {
             account.memory(bytes, what);
             account.work(bytes);
         }
+    }
+
+    /// Reserves memory for stored data that the request is about to hold, without adding it to later charges. Those are
+    /// often for the same data, as a function's argument or a result.
+    public static LongConsumer peakOf(String what) {
+        return bytes -> {
+            Account account = CURRENT.get();
+            if (account != null) {
+                account.memory(bytes, what);
+                account.refund(bytes);
+            }
+        };
     }
 
     /// See [Account#refund].

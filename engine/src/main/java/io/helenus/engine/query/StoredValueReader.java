@@ -22,7 +22,7 @@ public final class StoredValueReader implements StoredValues {
     private final ReplicatedTable table;
     private final ReadCommand command = new ReadCommand();
     private final long nowSeconds;
-    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
+    private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
 
     public StoredValueReader(
             Function<ReadCommand, RowAccess> reads, ReplicatedTable table, long nowSeconds) {

@@ -53,7 +53,10 @@ final class ClusterStateTest {
         return Stream.of(
                 new Invalid(one, new Register(node(1)), "registered already"),
                 new Invalid(one, new Register(sameAddress), "127.0.0.1:7000 belongs to node"),
-                new Invalid(one, new Register(sameToken), "Token 1000 is of 127.0.0.1:7000"),
+                new Invalid(
+                        one,
+                        new Register(sameToken),
+                        "Token 1000 already belongs to 127.0.0.1:7000"),
                 new Invalid(one, new FinishJoin(host(1)), "is NORMAL, only one that is JOINING"),
                 new Invalid(one, new FinishJoin(host(7)), "no node " + host(7)),
                 new Invalid(

@@ -1,6 +1,7 @@
 package io.helenus.sstable.model;
 
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Groups the entries of a merged cursor into rows and finds the selected columns in each: simple cells by slot,
@@ -29,7 +30,7 @@ public final class RowReader {
     /// An element's share of the arrays that describe it.
     private static final int ELEMENT_OVERHEAD_BYTES = 48;
 
-    private final ByteWriter.GrowthListener elementGrowth;
+    private final LongConsumer elementGrowth;
 
     /// Of the wanted elements of the current row, and the most that the listener has allowed for a row.
     private long elementBytes;
@@ -97,9 +98,8 @@ public final class RowReader {
         this(_ -> {});
     }
 
-    /// @param elementGrowth is called before a row's elements take more memory than those of any earlier row. It is told
-    ///     twice their size, because buffers grow by doubling
-    public RowReader(ByteWriter.GrowthListener elementGrowth) {
+    /// @param elementGrowth gets the size of a row's elements before they exceed those of any earlier row; may throw
+    public RowReader(LongConsumer elementGrowth) {
         this.elementGrowth = elementGrowth;
     }
 
@@ -426,9 +426,9 @@ public final class RowReader {
     private void reserve(int bytes) {
         elementBytes += bytes;
         if (elementBytes > allowedElementBytes) {
-            int more = (int) Math.max(elementBytes - allowedElementBytes, 16 << 10);
-            elementGrowth.beforeGrowth(2 * more);
-            allowedElementBytes += more;
+            long wanted = Math.max(elementBytes, allowedElementBytes + (16 << 10));
+            elementGrowth.accept(wanted);
+            allowedElementBytes = wanted;
         }
     }
 

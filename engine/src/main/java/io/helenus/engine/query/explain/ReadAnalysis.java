@@ -42,7 +42,7 @@ public final class ReadAnalysis {
     private final ReadExecutor reads;
     private final long nowSeconds;
     private final Explanation out;
-    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
+    private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
     private final ReadProfile profile = new ReadProfile(this::countRows);
     private final ReadProfile.Replica local = new ReadProfile.Replica();
     private int localPages;

@@ -28,7 +28,7 @@ public final class ExistingRows {
     private final TableSchema table;
     private final FetchedColumns fetched;
     private final StoredRow row;
-    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
+    private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
     private final Slice slice = new Slice();
     private final long nowSeconds;
     private final SortedMap<byte[], byte[] @Nullable []> rows =

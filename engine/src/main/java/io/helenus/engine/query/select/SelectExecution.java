@@ -36,7 +36,7 @@ public final class SelectExecution {
     private static final int NEAREST_GROWTH = 8;
 
     private final Workspace workspace;
-    private final RowReader reader = new RowReader(Charge.growthOf("the collections of a row"));
+    private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
     private final ReadBudget budget = new ReadBudget();
     private final ReadGuard guard;
     private final PageWriter page;

@@ -29,7 +29,7 @@ final class SiblingCursor implements RowCursor {
     private final Evaluation evaluation;
     private final ReadTally tally;
     private final Predicate<RowValues> filter;
-    private final RowReader versions = new RowReader(Charge.growthOf("the collections of a row"));
+    private final RowReader versions = new RowReader(Charge.peakOf("the collections of a row"));
     private final StoredRow version;
     private final RowWriter writer = new RowWriter();
 

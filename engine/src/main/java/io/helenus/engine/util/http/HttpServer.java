@@ -7,6 +7,8 @@ import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.ServerChannel;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.DefaultChannelGroup;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,7 @@ public abstract class HttpServer implements AutoCloseable {
 
     private final EventLoopGroup loop;
     private final Channel listener;
+    private final ChannelGroup connections;
     private final InetSocketAddress address;
 
     /// @param purpose for the error message
@@ -35,6 +38,8 @@ public abstract class HttpServer implements AutoCloseable {
             Consumer<Channel> accept)
             throws IOException {
         this.loop = loop;
+        ChannelGroup open = new DefaultChannelGroup(loop.next(), true);
+        connections = open;
         ChannelFuture bound =
                 new ServerBootstrap()
                         .group(loop)
@@ -44,6 +49,7 @@ public abstract class HttpServer implements AutoCloseable {
                                 new ChannelInitializer<>() {
                                     @Override
                                     protected void initChannel(Channel channel) {
+                                        open.add(channel);
                                         accept.accept(channel);
                                     }
                                 })
@@ -74,6 +80,8 @@ public abstract class HttpServer implements AutoCloseable {
     @Override
     public final void close() {
         listener.close().awaitUninterruptibly();
+        // A loop that stops without a quiet period may leave its channels open.
+        connections.close().awaitUninterruptibly(LOOP_END_MILLIS);
         shutDownLoop();
     }
 }
