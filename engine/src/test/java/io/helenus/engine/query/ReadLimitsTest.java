@@ -226,7 +226,7 @@ class ReadLimitsTest {
             String partitions = "SELECT v FROM keys WHERE a" + in + " AND b" + in + " AND c" + in;
             assertThat(node.query(partitions).lines().getFirst())
                     .startsWith("! 2200")
-                    .contains("mean 103823 partitions, must be at most 100000");
+                    .contains("select 103823 partitions, must be at most 100000");
             String rows =
                     " FROM keys WHERE a = 1 AND b = 1 AND c = 1 AND x"
                             + in
@@ -237,7 +237,7 @@ class ReadLimitsTest {
             for (String statement : new String[] {"SELECT v", "DELETE"}) {
                 assertThat(node.query(statement + rows).lines().getFirst())
                         .startsWith("! 2200")
-                        .contains("mean 103823 rows of a partition, must be at most 100000");
+                        .contains("select 103823 rows of a partition, must be at most 100000");
             }
         }
     }
