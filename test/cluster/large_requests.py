@@ -170,7 +170,8 @@ def main() -> None:
     failures = sent = 0
     with workspace() as (work, cleanup), ThreadPoolExecutor(1) as background:
         addresses = [f"{arguments.network}{i + 1}" for i in range(arguments.nodes)]
-        nodes = Nodes(SecureCluster(cleanup, work / "cluster", addresses, "user_defined_functions_enabled=true"))
+        functions = "user_defined_functions_enabled=true"
+        nodes = Nodes(SecureCluster(cleanup, work / "cluster", addresses, functions))
         create(nodes)
         connections = [nodes.connect(USER, node) for node in range(arguments.nodes)]
         stop = threading.Event()

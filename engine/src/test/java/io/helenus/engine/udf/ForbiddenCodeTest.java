@@ -12,7 +12,7 @@ class ForbiddenCodeTest {
 
     @Test
     void whatKeepsTheCompilerBusyIsRefused() {
-        assertThat(functions.text("{".repeat(50_000), "a")).contains("more than 100 blocks");
+        assertThat(functions.text("{".repeat(50_000), "a")).contains("more than 100 nested blocks");
         assertThat(functions.text("return x;" + " ".repeat(70_000), "a"))
                 .contains("It has 70009 characters");
         assertThat(functions.text("a.b(c); ".repeat(5_000), "a")).contains(" more\n");
