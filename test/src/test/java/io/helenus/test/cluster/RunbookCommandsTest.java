@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.metadata.Node;
 import io.helenus.test.node.PatientDriver;
@@ -79,12 +80,17 @@ final class RunbookCommandsTest {
             nodetool(1, "setstreamthroughput", "0");
             session.execute("ALTER TABLE k.t WITH transactional_mode = 'full'");
 
-            Waiting.until(
-                    "activated",
-                    () ->
-                            first.logged().contains("k.t now accepts transactions")
-                                    ? null
-                                    : first.logged());
+            Waiting.until("activated", () -> transactionError(session));
+        }
+    }
+
+    private static String transactionError(CqlSession session) {
+        try {
+            session.execute(
+                    "BEGIN TRANSACTION UPDATE k.t SET v = 'y' WHERE p = 2; COMMIT TRANSACTION");
+            return null;
+        } catch (DriverException e) {
+            return e.getMessage();
         }
     }
 
