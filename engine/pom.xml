@@ -171,7 +171,7 @@
           <!-- See the profile parallel-engine-tests. -->
           <skipTests>${engine.tests.moved}</skipTests>
           <systemPropertyVariables>
-            <io.netty.customResourceLeakDetector>io.helenus.engine.transport.NotedLeaks</io.netty.customResourceLeakDetector>
+            <io.netty.customResourceLeakDetector>io.helenus.engine.server.transport.NotedLeaks</io.netty.customResourceLeakDetector>
           </systemPropertyVariables>
         </configuration>
       </plugin>

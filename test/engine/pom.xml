@@ -53,7 +53,7 @@
           <workingDirectory>${root.dir}/engine</workingDirectory>
           <reportsDirectory>${root.dir}/engine/target/surefire-reports</reportsDirectory>
           <systemPropertyVariables>
-            <io.netty.customResourceLeakDetector>io.helenus.engine.transport.NotedLeaks</io.netty.customResourceLeakDetector>
+            <io.netty.customResourceLeakDetector>io.helenus.engine.server.transport.NotedLeaks</io.netty.customResourceLeakDetector>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -1,11 +1,11 @@
 package io.helenus.engine;
 
-import io.helenus.engine.budget.Charge;
-import io.helenus.engine.budget.RequestAccount;
-import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.prefetch.PrefetchQueue;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.helenus.tools;
 
-import io.helenus.tools.backup.BackupTool;
+import io.helenus.tools.command.backup.BackupTool;
 import java.util.List;
 
 /// `helenus backup`.

@@ -1,6 +1,6 @@
 package io.helenus.tools;
 
-import io.helenus.tools.bench.BenchCommand;
+import io.helenus.tools.command.bench.BenchCommand;
 import java.util.List;
 
 /// `helenus bench`.

@@ -1,7 +1,7 @@
 package io.helenus.tools;
 
-import io.helenus.tools.bulk.BulkTool;
-import io.helenus.tools.bulk.InterruptibleInput;
+import io.helenus.tools.command.bulk.BulkTool;
+import io.helenus.tools.command.bulk.InterruptibleInput;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -2,12 +2,12 @@ package io.helenus.tools;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
-import io.helenus.tools.cassandra.CassandraSSTable;
-import io.helenus.tools.cassandra.ColumnMapping;
-import io.helenus.tools.cassandra.DataDecoder;
-import io.helenus.tools.cassandra.EntrySink;
-import io.helenus.tools.cassandra.SchemaFile;
-import io.helenus.tools.cassandra.TargetTable;
+import io.helenus.tools.lib.cassandra.CassandraSSTable;
+import io.helenus.tools.lib.cassandra.ColumnMapping;
+import io.helenus.tools.lib.cassandra.DataDecoder;
+import io.helenus.tools.lib.cassandra.EntrySink;
+import io.helenus.tools.lib.cassandra.SchemaFile;
+import io.helenus.tools.lib.cassandra.TargetTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

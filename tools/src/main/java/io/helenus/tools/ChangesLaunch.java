@@ -1,7 +1,7 @@
 package io.helenus.tools;
 
-import io.helenus.tools.changes.ChangesCommand;
-import io.helenus.tools.changes.LineOutput;
+import io.helenus.tools.command.changes.ChangesCommand;
+import io.helenus.tools.command.changes.LineOutput;
 import java.util.List;
 
 /// `helenus changes`.

@@ -1,13 +1,13 @@
 package io.helenus.tools;
 
-import io.helenus.engine.encryption.EncryptedStorageFiles;
-import io.helenus.engine.encryption.KeySource;
-import io.helenus.engine.encryption.MasterKey;
+import io.helenus.engine.storage.encryption.EncryptedStorageFiles;
+import io.helenus.engine.storage.encryption.KeySource;
+import io.helenus.engine.storage.encryption.MasterKey;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import io.helenus.sstable.file.BlockFile;
 import io.helenus.tools.ArgumentParser.Option;
 import io.helenus.tools.ArgumentParser.Parsed;
-import io.helenus.tools.keys.KeyArguments;
+import io.helenus.tools.lib.keys.KeyArguments;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

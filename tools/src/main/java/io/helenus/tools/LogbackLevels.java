@@ -3,7 +3,7 @@ package io.helenus.tools;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
-import io.helenus.engine.admin.LogLevels;
+import io.helenus.engine.server.admin.LogLevels;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.helenus.tools;
 
-import io.helenus.tools.migrate.MigrateCommand;
+import io.helenus.tools.command.migrate.MigrateCommand;
 import java.util.List;
 
 /// `helenus migrate`.

@@ -6,7 +6,7 @@ import io.helenus.engine.config.Settings;
 import io.helenus.engine.config.SettingsException;
 import io.helenus.tools.ArgumentParser.Option;
 import io.helenus.tools.ArgumentParser.Parsed;
-import io.helenus.tools.settings.ContainerVariables;
+import io.helenus.tools.lib.settings.ContainerVariables;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;

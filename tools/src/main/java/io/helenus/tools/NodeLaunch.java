@@ -1,6 +1,6 @@
 package io.helenus.tools;
 
-import io.helenus.tools.node.NodeTool;
+import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.DataDirectoryInUseException;
 import io.helenus.tools.ArgumentParser.Parsed;
-import io.helenus.tools.settings.ContainerVariables;
+import io.helenus.tools.lib.settings.ContainerVariables;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.helenus.tools;
 
 import io.helenus.tools.ArgumentParser.Option;
 import io.helenus.tools.ArgumentParser.Parsed;
-import io.helenus.tools.security.Host;
-import io.helenus.tools.security.NodeSettings;
-import io.helenus.tools.security.SecurityDirectory;
+import io.helenus.tools.lib.security.Host;
+import io.helenus.tools.lib.security.NodeSettings;
+import io.helenus.tools.lib.security.SecurityDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.helenus.tools;
 
-import io.helenus.engine.admin.maintenance.ProcessExit;
+import io.helenus.engine.server.admin.maintenance.ProcessExit;
 
 /// Ends the server process for `nodetool stopdaemon`, through the shutdown hook of [NodeProcess].
 public final class ServerExit implements ProcessExit {

@@ -1,8 +1,8 @@
 package io.helenus.tools;
 
-import io.helenus.engine.encryption.MissingKeyException;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.storage.encryption.MissingKeyException;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableFiles;

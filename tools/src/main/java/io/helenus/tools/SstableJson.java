@@ -1,6 +1,6 @@
 package io.helenus.tools;
 
-import io.helenus.tools.output.JsonLine;
+import io.helenus.tools.lib.output.JsonLine;
 import java.io.PrintStream;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.helenus.engine.schema.SchemaHeader;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.file.SSTableVerifier;
-import io.helenus.tools.output.JsonLine;
+import io.helenus.tools.lib.output.JsonLine;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;

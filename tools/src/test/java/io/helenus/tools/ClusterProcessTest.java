@@ -2,7 +2,7 @@ package io.helenus.tools;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.testing.Reserved;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

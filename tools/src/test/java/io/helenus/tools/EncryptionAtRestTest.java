@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.encryption.KeySource;
+import io.helenus.engine.storage.encryption.KeySource;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.tls.CertificateNames;
-import io.helenus.engine.tls.KeyStoreSource;
-import io.helenus.engine.tls.KeyStores;
+import io.helenus.engine.util.tls.CertificateNames;
+import io.helenus.engine.util.tls.KeyStoreSource;
+import io.helenus.engine.util.tls.KeyStores;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

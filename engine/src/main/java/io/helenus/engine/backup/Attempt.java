@@ -1,6 +1,6 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import java.util.UUID;
 
 /// One attempt to complete a backup.

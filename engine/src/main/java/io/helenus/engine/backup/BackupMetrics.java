@@ -1,6 +1,6 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 

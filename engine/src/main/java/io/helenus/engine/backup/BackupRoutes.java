@@ -1,10 +1,10 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.admin.AdminException;
-import io.helenus.engine.admin.AdminRequest;
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.json.Json;
-import io.helenus.engine.objectstore.ObjectStoreException;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.storage.objectstore.ObjectStoreException;
+import io.helenus.engine.util.json.Json;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

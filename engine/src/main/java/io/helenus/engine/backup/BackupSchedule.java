@@ -1,13 +1,13 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.background.BackgroundTask;
-import io.helenus.engine.background.BackgroundTasks;
-import io.helenus.engine.background.Backoff;
-import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

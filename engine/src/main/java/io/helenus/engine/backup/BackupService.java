@@ -1,10 +1,10 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.background.BackgroundTasks;
-import io.helenus.engine.json.Json;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.metrics.registry.MetricSnapshot;
-import io.helenus.engine.metrics.registry.MetricSource;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.metrics.registry.MetricSource;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /// The status of one backup, as read from its location.

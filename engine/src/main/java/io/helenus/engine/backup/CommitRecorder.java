@@ -1,6 +1,6 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.archive.format.RegisterEntries;
+import io.helenus.engine.backup.archive.format.RegisterEntries;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.StorageEngine;

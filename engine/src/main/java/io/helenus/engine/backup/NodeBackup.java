@@ -1,6 +1,6 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.archive.format.RegisterEntries;
+import io.helenus.engine.backup.archive.format.RegisterEntries;
 import io.helenus.engine.backup.objects.StoredObject;
 import io.helenus.engine.backup.objects.TransferListener;
 import io.helenus.engine.cluster.ClusterCodec;

@@ -1,8 +1,8 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.json.Json;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.util.json.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;

@@ -1,13 +1,13 @@
 package io.helenus.engine.backup;
 
 import io.helenus.engine.cluster.ClusterNode;
-import io.helenus.engine.json.Json;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.MessagingVersion;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.RequestFailure;
-import io.helenus.engine.messaging.ResponseHandler;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;

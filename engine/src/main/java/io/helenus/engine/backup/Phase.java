@@ -1,6 +1,6 @@
 package io.helenus.engine.backup;
 
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /// The steps in which the nodes of a backup cut their transactional tables. No node takes a step before all have taken

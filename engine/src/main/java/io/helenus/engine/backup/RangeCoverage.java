@@ -1,9 +1,9 @@
 package io.helenus.engine.backup;
 
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.placement.OwnedRanges;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.maintenance.streaming.RangeSet;
 import io.helenus.engine.schema.KeyspaceSchema;
-import io.helenus.engine.transfer.RangeSet;
 import java.util.ArrayList;
 import java.util.List;
 

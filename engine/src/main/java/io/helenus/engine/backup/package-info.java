@@ -1,5 +1,5 @@
 /// Cluster backups in an object store. The SSTables are those of [io.helenus.engine.backup.objects];
-/// [io.helenus.engine.restore] restores them.
+/// [io.helenus.engine.backup.restore] restores them.
 ///
 /// | class | job |
 /// |---|---|
@@ -48,7 +48,7 @@
 /// Every write in an SSTable was committed before any node's cut. A commit record reaches a quorum before any other write
 /// of its transaction, and a write before the next one to its partition. So all that a write before a cut depends on is
 /// in an SSTable or a recording. A restore adds the commits before the cuts, and selects from the later ones as it does in
-/// an archive ([io.helenus.engine.archive.read.TransactionPart]).
+/// an archive ([io.helenus.engine.backup.archive.read.TransactionPart]).
 ///
 /// A recording is a u8 version (1) and these fields for each mutation, big-endian:
 ///

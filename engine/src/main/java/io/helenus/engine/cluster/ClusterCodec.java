@@ -1,6 +1,5 @@
 package io.helenus.engine.cluster;
 
-import io.helenus.engine.auth.RoleCatalog;
 import io.helenus.engine.cluster.ClusterTransformation.AddMember;
 import io.helenus.engine.cluster.ClusterTransformation.CancelLeave;
 import io.helenus.engine.cluster.ClusterTransformation.ChangeSchema;
@@ -14,6 +13,7 @@ import io.helenus.engine.cluster.ClusterTransformation.RemoveMember;
 import io.helenus.engine.cluster.ClusterTransformation.StartLeave;
 import io.helenus.engine.cluster.ClusterTransformation.TakeOver;
 import io.helenus.engine.cluster.ClusterTransformation.Update;
+import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.schema.ReplicationParams;

@@ -1,6 +1,6 @@
 package io.helenus.engine.cluster;
 
-import io.helenus.engine.auth.RoleCatalog;
+import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.Schema;

@@ -1,6 +1,6 @@
 package io.helenus.engine.cluster;
 
-import io.helenus.engine.auth.RoleChange;
+import io.helenus.engine.cluster.auth.RoleChange;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableRestore;

@@ -1,6 +1,6 @@
 package io.helenus.engine.cluster;
 
-import io.helenus.engine.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 
 /// The cluster feature levels. A cluster is at a level only if the release of every node supports it; the
 /// package documentation explains how a change is gated on it.

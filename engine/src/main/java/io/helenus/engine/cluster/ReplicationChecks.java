@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// | move | is refused |
 /// | removenode, replacement | goes first: its node is dead, and the replication change may be waiting for that node |
 /// | another replication change | takes its place, unless that drops a data centre which the first is adding |
-/// | cleanup | keeps the ranges of both replications ([io.helenus.engine.placement.OwnedRanges]) |
+/// | cleanup | keeps the ranges of both replications ([io.helenus.engine.cluster.placement.OwnedRanges]) |
 ///
 /// Each `require` method throws an [InvalidTransformationException] whose message is meant for the operator.
 public final class ReplicationChecks {

@@ -1,12 +1,12 @@
 package io.helenus.engine.cluster;
 
-import io.helenus.engine.auth.Cidr;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
-import io.helenus.engine.auth.Role;
-import io.helenus.engine.auth.RoleCatalog;
-import io.helenus.engine.auth.RoleChange;
-import io.helenus.engine.auth.ServiceLevel;
+import io.helenus.engine.cluster.auth.Cidr;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.cluster.auth.Role;
+import io.helenus.engine.cluster.auth.RoleCatalog;
+import io.helenus.engine.cluster.auth.RoleChange;
+import io.helenus.engine.cluster.auth.ServiceLevel;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;

@@ -16,7 +16,7 @@
 /// | `LogEntry` | a transformation with its epoch and proposal id |
 /// | `ClusterPlanner` | computes a transformation from the latest state |
 /// | `ClusterPlans` | the planners for DDL, joining, leaving and metadata membership |
-/// | `StagedChange` | a multi-step change of ownership, run by [io.helenus.engine.topology] |
+/// | `StagedChange` | a multi-step change of ownership, run by [io.helenus.engine.maintenance.topology] |
 /// | `MembershipChange` | the steps of bootstrap, replacement, decommission and removenode |
 /// | `RelocationChange` | the steps of a change of a keyspace's replication |
 /// | `MoveChange` | the steps of a change of a node's token |

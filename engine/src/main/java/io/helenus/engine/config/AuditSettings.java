@@ -1,9 +1,9 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.audit.AuditCategory;
-import io.helenus.engine.audit.AuditFilter;
-import io.helenus.engine.audit.AuditOptions;
-import io.helenus.engine.audit.RollCycle;
+import io.helenus.engine.server.audit.AuditCategory;
+import io.helenus.engine.server.audit.AuditFilter;
+import io.helenus.engine.server.audit.AuditOptions;
+import io.helenus.engine.server.audit.RollCycle;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;

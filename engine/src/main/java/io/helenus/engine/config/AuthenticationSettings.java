@@ -1,8 +1,8 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.authentication.AuthenticationOptions;
-import io.helenus.engine.authentication.AuthenticatorKind;
-import io.helenus.engine.tls.TlsOptions;
+import io.helenus.engine.server.authentication.AuthenticationOptions;
+import io.helenus.engine.server.authentication.AuthenticatorKind;
+import io.helenus.engine.util.tls.TlsOptions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -1,9 +1,9 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.auth.AuthorizerOptions;
-import io.helenus.engine.auth.AuthorizerOptions.CidrMode;
-import io.helenus.engine.authentication.AuthenticationOptions;
-import io.helenus.engine.authentication.AuthenticatorKind;
+import io.helenus.engine.cluster.auth.AuthorizerOptions;
+import io.helenus.engine.cluster.auth.AuthorizerOptions.CidrMode;
+import io.helenus.engine.server.authentication.AuthenticationOptions;
+import io.helenus.engine.server.authentication.AuthenticatorKind;
 import java.util.List;
 import java.util.Locale;
 

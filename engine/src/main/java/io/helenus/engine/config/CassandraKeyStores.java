@@ -1,7 +1,7 @@
 package io.helenus.engine.config;
 
 import io.helenus.engine.config.SettingsFile.Entry;
-import io.helenus.engine.tls.TlsOptions;
+import io.helenus.engine.util.tls.TlsOptions;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.helenus.engine.config;
 
-import io.helenus.engine.encryption.EncryptionOptions;
-import io.helenus.engine.encryption.KeySource;
+import io.helenus.engine.storage.encryption.EncryptionOptions;
+import io.helenus.engine.storage.encryption.KeySource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

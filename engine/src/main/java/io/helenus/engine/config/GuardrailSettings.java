@@ -1,9 +1,9 @@
 package io.helenus.engine.config;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.guardrails.Feature;
-import io.helenus.engine.guardrails.GuardrailLimits;
-import io.helenus.engine.guardrails.Threshold;
+import io.helenus.engine.query.guardrails.Feature;
+import io.helenus.engine.query.guardrails.GuardrailLimits;
+import io.helenus.engine.query.guardrails.Threshold;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -11,7 +11,7 @@ import static io.helenus.engine.config.ValueKind.sizes;
 
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
-import io.helenus.engine.transport.IoTransport;
+import io.helenus.engine.server.transport.IoTransport;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.detector.DetectorSettings;
 import io.helenus.gossip.snitch.SimpleSnitch;

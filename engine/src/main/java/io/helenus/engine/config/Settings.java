@@ -1,16 +1,16 @@
 package io.helenus.engine.config;
 
 import io.helenus.commitlog.CommitLogOptions;
-import io.helenus.engine.archive.ArchiveOptions;
-import io.helenus.engine.audit.AuditOptions;
-import io.helenus.engine.auth.AuthorizerOptions;
-import io.helenus.engine.authentication.AuthenticationOptions;
-import io.helenus.engine.encryption.EncryptionOptions;
-import io.helenus.engine.hints.HintsOptions;
-import io.helenus.engine.objectstore.StoreLocation;
-import io.helenus.engine.placement.RequestTimeouts;
-import io.helenus.engine.tls.TlsOptions;
-import io.helenus.engine.transport.TransportOptions;
+import io.helenus.engine.backup.archive.ArchiveOptions;
+import io.helenus.engine.cluster.auth.AuthorizerOptions;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.replication.hints.HintsOptions;
+import io.helenus.engine.server.audit.AuditOptions;
+import io.helenus.engine.server.authentication.AuthenticationOptions;
+import io.helenus.engine.server.transport.TransportOptions;
+import io.helenus.engine.storage.encryption.EncryptionOptions;
+import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.engine.util.tls.TlsOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.helenus.engine.coordinator;
 
-import io.helenus.engine.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaNode;
 import org.jspecify.annotations.Nullable;
 
 /// Consistency levels; the ordinal is the native protocol's number.

@@ -1,16 +1,16 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.admin.service.ClientPort;
-import io.helenus.engine.authentication.Authenticator;
-import io.helenus.engine.fairness.ServiceLevelScheduler;
+import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
 import io.helenus.engine.node.threads.NodeLoops;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.node.threads.RequestThreads;
 import io.helenus.engine.query.RequestHandler;
-import io.helenus.engine.tls.TlsServer;
-import io.helenus.engine.transport.NativeServer;
-import io.helenus.engine.transport.ServerEvent;
-import io.helenus.engine.transport.TransportOptions;
+import io.helenus.engine.server.admin.service.ClientPort;
+import io.helenus.engine.server.authentication.Authenticator;
+import io.helenus.engine.server.transport.NativeServer;
+import io.helenus.engine.server.transport.ServerEvent;
+import io.helenus.engine.server.transport.TransportOptions;
+import io.helenus.engine.util.tls.TlsServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.LongSupplier;

@@ -2,12 +2,12 @@ package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.identity.SeedNames;
+import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.hints.HintsOptions;
-import io.helenus.engine.messaging.connection.MessagingOptions;
-import io.helenus.engine.placement.RequestTimeouts;
-import io.helenus.engine.repair.service.RepairSettings;
-import io.helenus.engine.topology.MembershipOptions;
+import io.helenus.engine.maintenance.repair.RepairSettings;
+import io.helenus.engine.maintenance.topology.MembershipOptions;
+import io.helenus.engine.replication.hints.HintsOptions;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.detector.DetectorSettings;
 import io.helenus.gossip.exchange.GossipSettings;

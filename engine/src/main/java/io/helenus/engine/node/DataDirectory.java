@@ -1,6 +1,6 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.metadatalog.MetadataLog;
+import io.helenus.engine.storage.metadatalog.MetadataLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

@@ -5,7 +5,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.metadatalog.NodeIdentity;
+import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Member;

@@ -1,13 +1,13 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.EncryptionRoutes;
-import io.helenus.engine.archive.ArchiveDirectory;
-import io.helenus.engine.encryption.EncryptionAtRest;
-import io.helenus.engine.encryption.EncryptionOptions;
-import io.helenus.engine.encryption.NodeDirectories;
+import io.helenus.engine.backup.archive.ArchiveDirectory;
 import io.helenus.engine.node.backup.NodeLocation;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.EncryptionRoutes;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.encryption.EncryptionAtRest;
+import io.helenus.engine.storage.encryption.EncryptionOptions;
+import io.helenus.engine.storage.encryption.NodeDirectories;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.List;

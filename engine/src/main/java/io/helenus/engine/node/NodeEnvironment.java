@@ -1,6 +1,6 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.clock.ClockGuard;
+import io.helenus.engine.cluster.clock.ClockGuard;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.node.threads.SystemExecutors;
 import java.security.SecureRandom;

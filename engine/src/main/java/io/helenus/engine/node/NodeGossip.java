@@ -1,7 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.gossip.LocalState;
-import io.helenus.engine.messaging.connection.NettyTransport;
+import io.helenus.engine.cluster.messaging.connection.NettyTransport;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;

@@ -1,12 +1,12 @@
 package io.helenus.engine.node;
 
 import io.helenus.commitlog.CommitLogOptions;
-import io.helenus.engine.audit.AuditOptions;
-import io.helenus.engine.auth.AuthorizerOptions;
-import io.helenus.engine.authentication.AuthenticationOptions;
+import io.helenus.engine.cluster.auth.AuthorizerOptions;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.tls.TlsOptions;
-import io.helenus.engine.transport.TransportOptions;
+import io.helenus.engine.server.audit.AuditOptions;
+import io.helenus.engine.server.authentication.AuthenticationOptions;
+import io.helenus.engine.server.transport.TransportOptions;
+import io.helenus.engine.util.tls.TlsOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -1,11 +1,6 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.GuardrailRoutes;
-import io.helenus.engine.admin.NodeControl;
 import io.helenus.engine.config.GuardrailSettings;
-import io.helenus.engine.guardrails.Guardrails;
-import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.tables.LocalNode;
@@ -15,11 +10,16 @@ import io.helenus.engine.query.QueryProcessor;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.TraceTables;
 import io.helenus.engine.query.TracedRequests;
+import io.helenus.engine.query.guardrails.Guardrails;
 import io.helenus.engine.query.restore.TableRestorer;
 import io.helenus.engine.schema.describe.DescribeAnswer;
 import io.helenus.engine.schema.system.NodeTables;
 import io.helenus.engine.schema.system.VirtualTable;
-import io.helenus.engine.tracing.TraceSampling;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.GuardrailRoutes;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.metrics.NodeMetrics;
+import io.helenus.engine.util.tracing.TraceSampling;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

@@ -1,8 +1,8 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.metadatalog.IssuedTimestamps;
-import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.query.QueryProcessor;
+import io.helenus.engine.storage.metadatalog.IssuedTimestamps;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import java.io.IOException;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;

@@ -1,13 +1,13 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.background.BackgroundTasks;
-import io.helenus.engine.background.Backoff;
-import io.helenus.engine.background.Next;
-import io.helenus.engine.clock.ClockWatch;
-import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.metrics.NodeMetrics;
+import io.helenus.engine.cluster.clock.ClockWatch;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import io.helenus.engine.util.metrics.NodeMetrics;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;

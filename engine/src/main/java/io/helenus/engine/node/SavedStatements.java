@@ -1,10 +1,10 @@
 package io.helenus.engine.node;
 
 import io.helenus.cql.PasswordRedaction;
-import io.helenus.engine.metadatalog.MetadataFiles;
-import io.helenus.engine.metadatalog.PreparedStatementStore;
 import io.helenus.engine.query.QueryProcessor;
 import io.helenus.engine.schema.system.NodeTables;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.storage.metadatalog.PreparedStatementStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.metadatalog.MetadataFiles;
-import io.helenus.engine.metadatalog.MetadataFiles.MetadataFile;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.storage.metadatalog.MetadataFiles.MetadataFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

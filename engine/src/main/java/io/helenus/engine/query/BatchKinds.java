@@ -1,8 +1,8 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.BatchKind;
+import io.helenus.engine.replication.request.WriteType;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.budget.Charge;
-import io.helenus.engine.coordinator.write.MutationBatch;
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.MutationTarget;
-import io.helenus.engine.ratelimit.PartitionAdmission;
+import io.helenus.engine.replication.ratelimit.PartitionAdmission;
+import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.helenus.engine.query;
 
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.CqlStatement;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.prefetch.PrefetchTarget;
 import io.helenus.engine.query.stale.MissingFields;
 import io.helenus.engine.query.term.ColumnSpec;

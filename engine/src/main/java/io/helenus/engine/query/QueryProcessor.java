@@ -1,21 +1,21 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.clock.WriteClock;
-import io.helenus.engine.coordinator.Coordinator;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.guardrails.Guardrails;
-import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.query.access.RoleStatements;
+import io.helenus.engine.query.guardrails.Guardrails;
 import io.helenus.engine.query.prefetch.PrefetchQueue;
 import io.helenus.engine.query.restore.TableRestorer;
 import io.helenus.engine.query.select.ReadLimits;
 import io.helenus.engine.query.select.SpareBuffers;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.query.write.WriteExecution;
-import io.helenus.engine.ratelimit.PartitionAdmission;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

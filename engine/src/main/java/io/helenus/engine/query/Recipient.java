@@ -1,9 +1,9 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.metrics.RequestCounts;
+import io.helenus.engine.replication.request.RequestDeadline;
+import io.helenus.engine.util.metrics.RequestCounts;
 import org.jspecify.annotations.Nullable;
 
 /// The client that waits for a response, as the execution sees it. Called by the thread that runs the request.

@@ -1,14 +1,14 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.budget.RequestAccount;
-import io.helenus.engine.budget.RequestBudget;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.read.AsyncRead;
-import io.helenus.engine.coordinator.request.RequestDeadline;
-import io.helenus.engine.guardrails.GuardrailCheck;
+import io.helenus.engine.query.guardrails.GuardrailCheck;
 import io.helenus.engine.query.sharing.SharedRead;
 import io.helenus.engine.query.sharing.SharedReads;
+import io.helenus.engine.replication.read.AsyncRead;
+import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.udf.RequestCalls;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.budget.RequestBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,17 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
-import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.cluster.auth.Authorizer;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.guardrails.GuardrailCheck;
-import io.helenus.engine.guardrails.Guardrails;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.query.guardrails.GuardrailCheck;
+import io.helenus.engine.query.guardrails.Guardrails;
 import io.helenus.engine.query.timeout.RequestLimits;
 import io.helenus.engine.query.transaction.TransactionPlan;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.schema.SchemaNames;
 import java.util.List;
 import java.util.function.Function;

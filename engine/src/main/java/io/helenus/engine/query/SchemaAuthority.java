@@ -1,7 +1,7 @@
 package io.helenus.engine.query;
 
 import io.helenus.cql.ast.SchemaStatement;
-import io.helenus.engine.guardrails.GuardrailCheck;
+import io.helenus.engine.query.guardrails.GuardrailCheck;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.TableSchema;

@@ -1,12 +1,12 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.budget.Charge;
-import io.helenus.engine.coordinator.read.PositionRange;
-import io.helenus.engine.coordinator.read.ReadCommand;
-import io.helenus.engine.coordinator.read.RowAccess;
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.StoredValues;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;

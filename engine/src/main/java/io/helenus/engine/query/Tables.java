@@ -1,6 +1,6 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.VirtualTable;

@@ -1,8 +1,5 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.budget.Charge;
-import io.helenus.engine.budget.LoopAccount;
-import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.plan.WriteTimes;
@@ -11,7 +8,10 @@ import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.select.SpareBuffers;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.replication.read.ReadExecutor;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.budget.LoopAccount;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetSocketAddress;
 

@@ -1,6 +1,6 @@
 package io.helenus.engine.query;
 
-import io.helenus.engine.metrics.Counts;
+import io.helenus.engine.util.metrics.Counts;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.IntFunction;

@@ -1,16 +1,16 @@
 package io.helenus.engine.storage;
 
-import io.helenus.engine.index.FilePostings;
-import io.helenus.engine.index.IndexSearch;
-import io.helenus.engine.index.IndexedTerms;
-import io.helenus.engine.index.PlaceList;
-import io.helenus.engine.index.Places;
-import io.helenus.engine.index.Postings;
-import io.helenus.engine.index.RangePlaces;
-import io.helenus.engine.index.TermPlaces;
-import io.helenus.engine.index.VectorIndex;
 import io.helenus.engine.storage.flush.CountedMemtable;
 import io.helenus.engine.storage.index.NearestRows;
+import io.helenus.engine.storage.index.format.FilePostings;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.index.format.PlaceList;
+import io.helenus.engine.storage.index.format.Places;
+import io.helenus.engine.storage.index.format.Postings;
+import io.helenus.engine.storage.index.format.RangePlaces;
+import io.helenus.engine.storage.index.format.TermPlaces;
+import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;

@@ -1,8 +1,8 @@
 package io.helenus.engine.storage;
 
-import io.helenus.engine.index.VectorIndex;
 import io.helenus.engine.storage.files.ColdObject;
 import io.helenus.engine.storage.index.LoadedVectors;
+import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.engine.storage.manifest.ManifestFile;
 import io.helenus.engine.storage.verification.Arrivals;

@@ -1,6 +1,6 @@
 package io.helenus.engine.storage;
 
-import io.helenus.engine.index.IndexedTerms;
+import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.model.DroppedCells;
 import java.util.List;

@@ -1,6 +1,5 @@
 package io.helenus.engine.storage;
 
-import io.helenus.engine.metrics.TableMetrics;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.flush.CountedMemtable;
 import io.helenus.engine.storage.flush.ReplayableWrites;
@@ -17,6 +16,7 @@ import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.snapshot.SnapshotWriter;
 import io.helenus.engine.storage.verification.TableVerification;
+import io.helenus.engine.util.metrics.TableMetrics;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableOptions;
 import io.helenus.sstable.file.SSTableReader;

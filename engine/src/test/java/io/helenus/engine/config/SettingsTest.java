@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.helenus.commitlog.SegmentKind;
 import io.helenus.commitlog.SyncMode;
-import io.helenus.engine.placement.RequestTimeouts;
-import io.helenus.engine.transport.IoTransport;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.server.transport.IoTransport;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

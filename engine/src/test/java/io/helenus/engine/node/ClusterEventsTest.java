@@ -15,7 +15,7 @@ import io.helenus.engine.cluster.ClusterTransformation.Remove;
 import io.helenus.engine.cluster.ClusterTransformation.StartLeave;
 import io.helenus.engine.cluster.ClusterTransformation.Update;
 import io.helenus.engine.cluster.PlaceholderAddress;
-import io.helenus.engine.transport.ServerEvent;
+import io.helenus.engine.server.transport.ServerEvent;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.GossipEffect.DownReason;
 import io.helenus.gossip.exchange.StateKey;

@@ -4,11 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.helenus.cql.StatementSplitter;
 import io.helenus.engine.Helenus;
-import io.helenus.engine.json.Json;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.storage.AttachedViews;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.transport.Eventually;
+import io.helenus.engine.server.transport.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,6 @@ package io.helenus.engine.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
-import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
@@ -11,6 +10,7 @@ import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultReader;
+import io.helenus.engine.replication.read.AsyncRead;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.types.CqlType;
 import io.helenus.sstable.model.ByteWriter;

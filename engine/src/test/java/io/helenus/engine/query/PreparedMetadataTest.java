@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.metadatalog.NioMetadataFiles;
-import io.helenus.engine.metadatalog.PreparedStatementStore;
 import io.helenus.engine.query.RequestHandler.BatchEntry;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.RequestHandler.Prepared;
+import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
+import io.helenus.engine.storage.metadatalog.PreparedStatementStore;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;

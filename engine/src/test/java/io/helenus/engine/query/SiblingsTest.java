@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.Helenus;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
-import io.helenus.engine.siblings.SiblingLimit;
+import io.helenus.engine.replication.siblings.SiblingLimit;
 import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -3,8 +3,8 @@ package io.helenus.engine.query;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.server.transport.Eventually;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.transport.Eventually;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

@@ -2,8 +2,8 @@ package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.json.Json;
-import io.helenus.engine.transport.Eventually;
+import io.helenus.engine.server.transport.Eventually;
+import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.helenus.engine.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.coordinator.write.MutationBatch;
+import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;

@@ -1,14 +1,14 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.read.ReadExecutor;
-import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
-import io.helenus.engine.coordinator.request.WriteType;
-import io.helenus.engine.coordinator.write.MutationBatch;
-import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.read.ReadExecutor;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.mutation.MutationWriter;

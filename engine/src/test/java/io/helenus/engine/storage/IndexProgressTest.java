@@ -2,11 +2,11 @@ package io.helenus.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.index.IndexedEntry;
-import io.helenus.engine.index.IndexedTerms;
-import io.helenus.engine.index.PostingCollector;
 import io.helenus.engine.storage.index.TableIndexes;
 import io.helenus.engine.storage.index.TableIndexes.Progress;
+import io.helenus.engine.storage.index.format.IndexedEntry;
+import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.index.format.PostingCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,15 +2,15 @@ package io.helenus.engine.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.Replication;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.coordinator.request.CoordinatorEnvironment;
-import io.helenus.engine.coordinator.request.WriteType;
-import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.placement.ReplicatedTable;
-import io.helenus.engine.placement.Replication;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.gossip.Endpoint;

@@ -2,9 +2,9 @@ package io.helenus.engine.storage;
 
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
-import io.helenus.engine.metadatalog.MetadataFiles;
-import io.helenus.engine.metadatalog.MetadataFiles.MetadataFile;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.storage.metadatalog.MetadataFiles.MetadataFile;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -3,7 +3,7 @@ package io.helenus.test.bulk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.test.node.Program;
-import io.helenus.tools.bulk.BulkTool;
+import io.helenus.tools.command.bulk.BulkTool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

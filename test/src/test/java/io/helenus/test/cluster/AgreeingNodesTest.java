@@ -7,7 +7,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import io.helenus.test.node.Administration;
 import io.helenus.test.node.Keyspaces;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.json.Json;
 import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.gossip.ring.Placement;

@@ -1,7 +1,7 @@
 package io.helenus.test.cluster;
 
 import io.helenus.engine.cluster.agreement.AgreementSettings;
-import io.helenus.engine.messaging.connection.MessagingOptions;
+import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
 import io.helenus.engine.node.ClusterOptions;
 import io.helenus.engine.node.Node;
 import io.helenus.engine.node.NodeOptions;

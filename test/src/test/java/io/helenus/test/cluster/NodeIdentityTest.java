@@ -9,7 +9,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.identity.SeedNames;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import io.helenus.test.node.Administration;
 import io.helenus.test.node.FreePorts;

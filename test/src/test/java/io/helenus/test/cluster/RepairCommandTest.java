@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.EmbeddedResult;
 import io.helenus.engine.Helenus;
-import io.helenus.engine.json.Json;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.node.Waiting;
 import io.helenus.testing.Reserved;
-import io.helenus.tools.node.NodeTool;
+import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

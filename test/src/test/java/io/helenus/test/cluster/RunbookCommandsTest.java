@@ -11,7 +11,7 @@ import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.ServerProgram;
 import io.helenus.test.node.Waiting;
 import io.helenus.testing.Reserved;
-import io.helenus.tools.node.NodeTool;
+import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.json.Json;
-import io.helenus.engine.repair.service.RepairSettings;
-import io.helenus.engine.topology.MembershipOptions;
+import io.helenus.engine.maintenance.repair.RepairSettings;
+import io.helenus.engine.maintenance.topology.MembershipOptions;
+import io.helenus.engine.util.json.Json;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Placement;
 import io.helenus.gossip.ring.ReplicationStrategy;

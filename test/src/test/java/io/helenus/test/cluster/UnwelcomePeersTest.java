@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.messaging.connection.Hello;
+import io.helenus.engine.cluster.messaging.connection.Hello;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.test.node.Keyspaces;

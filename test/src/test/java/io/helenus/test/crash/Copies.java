@@ -3,7 +3,7 @@ package io.helenus.test.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.helenus.test.crash;
 
-import io.helenus.engine.hints.Hints;
-import io.helenus.engine.hints.HintsEnvironment;
-import io.helenus.engine.hints.HintsOptions;
+import io.helenus.engine.replication.hints.Hints;
+import io.helenus.engine.replication.hints.HintsEnvironment;
+import io.helenus.engine.replication.hints.HintsOptions;
 import io.helenus.engine.storage.files.NioStorageFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;

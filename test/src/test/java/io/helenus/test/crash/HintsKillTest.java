@@ -2,7 +2,7 @@ package io.helenus.test.crash;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.hints.Hints;
+import io.helenus.engine.replication.hints.Hints;
 import io.helenus.test.node.Program;
 import io.helenus.test.node.Waiting;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.helenus.test.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.cql.Row;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.ChannelFiles;
 import io.helenus.sstable.file.SSTableReader;

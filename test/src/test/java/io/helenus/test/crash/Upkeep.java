@@ -1,6 +1,6 @@
 package io.helenus.test.crash;
 
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.node.Waiting;
 import java.io.IOException;
 import java.time.Duration;

@@ -18,7 +18,7 @@ import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.PatientDriver;
 import io.helenus.test.node.Waiting;
 import io.helenus.testing.Reserved;
-import io.helenus.tools.node.NodeTool;
+import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -12,7 +12,7 @@ import com.datastax.oss.driver.api.core.cql.QueryTrace;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.servererrors.SyntaxError;
 import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.node.ServerProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

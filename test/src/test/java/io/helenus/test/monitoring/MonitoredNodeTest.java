@@ -14,7 +14,7 @@ import io.helenus.engine.Helenus;
 import io.helenus.test.node.FreePorts;
 import io.helenus.test.node.PatientDriver;
 import io.helenus.testing.Reserved;
-import io.helenus.tools.node.NodeTool;
+import io.helenus.tools.command.nodetool.NodeTool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;

@@ -1,7 +1,7 @@
 package io.helenus.test.node;
 
 import io.helenus.engine.Helenus;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,7 +1,7 @@
 package io.helenus.test.peer;
 
 import io.helenus.engine.Helenus;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.node.Administration;
 import java.io.IOException;
 import java.util.List;

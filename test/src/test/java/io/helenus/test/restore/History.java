@@ -2,7 +2,7 @@ package io.helenus.test.restore;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
 import com.datastax.oss.driver.api.core.DriverException;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.test.bulk.Tool;
 import io.helenus.test.node.Waiting;
 import io.helenus.test.restore.TableModel.PrimaryKey;

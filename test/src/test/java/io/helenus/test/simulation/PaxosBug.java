@@ -1,9 +1,9 @@
 package io.helenus.test.simulation;
 
-import io.helenus.engine.paxos.Ballot;
-import io.helenus.engine.paxos.PaxosRules;
-import io.helenus.engine.paxos.PaxosState;
-import io.helenus.engine.paxos.Proposal;
+import io.helenus.engine.replication.paxos.Ballot;
+import io.helenus.engine.replication.paxos.PaxosRules;
+import io.helenus.engine.replication.paxos.PaxosState;
+import io.helenus.engine.replication.paxos.Proposal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

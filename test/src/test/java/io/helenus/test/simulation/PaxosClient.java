@@ -1,12 +1,12 @@
 package io.helenus.test.simulation;
 
-import io.helenus.engine.paxos.Ballot;
-import io.helenus.engine.paxos.Ballots;
-import io.helenus.engine.paxos.PaxosRules;
-import io.helenus.engine.paxos.Promise;
-import io.helenus.engine.paxos.Proposal;
-import io.helenus.engine.paxos.Proposer;
-import io.helenus.engine.paxos.Proposer.Step;
+import io.helenus.engine.replication.paxos.Ballot;
+import io.helenus.engine.replication.paxos.Ballots;
+import io.helenus.engine.replication.paxos.PaxosRules;
+import io.helenus.engine.replication.paxos.Promise;
+import io.helenus.engine.replication.paxos.Proposal;
+import io.helenus.engine.replication.paxos.Proposer;
+import io.helenus.engine.replication.paxos.Proposer.Step;
 import io.helenus.test.crash.Register;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.helenus.test.simulation;
 
-import io.helenus.engine.paxos.Ballot;
-import io.helenus.engine.paxos.PaxosRules;
-import io.helenus.engine.paxos.PaxosState;
-import io.helenus.engine.paxos.Promise;
-import io.helenus.engine.paxos.Proposal;
+import io.helenus.engine.replication.paxos.Ballot;
+import io.helenus.engine.replication.paxos.PaxosRules;
+import io.helenus.engine.replication.paxos.PaxosState;
+import io.helenus.engine.replication.paxos.Promise;
+import io.helenus.engine.replication.paxos.Proposal;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Queue;

@@ -1,6 +1,6 @@
 package io.helenus.test.simulation;
 
-import io.helenus.engine.paxos.PaxosRules;
+import io.helenus.engine.replication.paxos.PaxosRules;
 import io.helenus.test.crash.Register;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.helenus.engine.backup.objects;
 
-import io.helenus.engine.objectstore.ObjectInfo;
-import io.helenus.engine.objectstore.ObjectStore;
-import io.helenus.engine.objectstore.ObjectStoreException;
+import io.helenus.engine.storage.objectstore.ObjectInfo;
+import io.helenus.engine.storage.objectstore.ObjectStore;
+import io.helenus.engine.storage.objectstore.ObjectStoreException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

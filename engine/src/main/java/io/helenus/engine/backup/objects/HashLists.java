@@ -1,7 +1,7 @@
 package io.helenus.engine.backup.objects;
 
-import io.helenus.engine.json.Json;
-import io.helenus.engine.objectstore.ObjectStore;
+import io.helenus.engine.storage.objectstore.ObjectStore;
+import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.helenus.engine.backup.objects;
 
 import io.helenus.engine.error.NewerVersionException;
-import io.helenus.engine.json.Json;
-import io.helenus.engine.objectstore.ObjectNotFoundException;
-import io.helenus.engine.objectstore.ObjectStore;
-import io.helenus.engine.objectstore.ObjectStoreException;
+import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
+import io.helenus.engine.storage.objectstore.ObjectStore;
+import io.helenus.engine.storage.objectstore.ObjectStoreException;
+import io.helenus.engine.util.json.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;

@@ -2,10 +2,10 @@ package io.helenus.engine.backup.objects;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.helenus.engine.objectstore.ObjectStore;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.files.ColdObject;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,6 +1,6 @@
 package io.helenus.engine.backup.objects;
 
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import java.util.regex.Pattern;
 
 /// An SSTable in an object store.

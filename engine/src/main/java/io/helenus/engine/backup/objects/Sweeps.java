@@ -1,8 +1,8 @@
 package io.helenus.engine.backup.objects;
 
-import io.helenus.engine.objectstore.ObjectInfo;
-import io.helenus.engine.objectstore.ObjectNotFoundException;
-import io.helenus.engine.objectstore.ObjectStore;
+import io.helenus.engine.storage.objectstore.ObjectInfo;
+import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
+import io.helenus.engine.storage.objectstore.ObjectStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

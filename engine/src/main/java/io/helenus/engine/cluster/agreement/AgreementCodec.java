@@ -19,7 +19,7 @@ import io.helenus.engine.cluster.agreement.AgreementMessage.Pull;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Recover;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Rejected;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Snapshot;
-import io.helenus.engine.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.helenus.engine.cluster.agreement;
 
-import io.helenus.engine.background.Backoff;
 import io.helenus.engine.cluster.ClusterCodec;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
@@ -13,6 +12,7 @@ import io.helenus.engine.cluster.agreement.AgreementMessage.Body;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Prepare;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Promise;
 import io.helenus.engine.cluster.agreement.AgreementMessage.Rejected;
+import io.helenus.engine.util.background.Backoff;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.helenus.engine.cluster.gossip;
 
-import io.helenus.engine.metadatalog.MetadataFiles;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.gossip.exchange.Generations;
 import java.io.IOException;
 import java.nio.ByteBuffer;

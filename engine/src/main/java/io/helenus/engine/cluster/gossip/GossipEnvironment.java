@@ -1,7 +1,7 @@
 package io.helenus.engine.cluster.gossip;
 
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timer;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 

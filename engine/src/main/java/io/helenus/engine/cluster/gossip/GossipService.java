@@ -1,7 +1,7 @@
 package io.helenus.engine.cluster.gossip;
 
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.exchange.DiscoveryOutcome;
 import io.helenus.gossip.exchange.GossipCodec;

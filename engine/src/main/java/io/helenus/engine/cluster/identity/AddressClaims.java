@@ -1,9 +1,9 @@
 package io.helenus.engine.cluster.identity;
 
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.UUID;

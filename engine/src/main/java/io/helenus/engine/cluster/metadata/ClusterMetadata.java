@@ -1,10 +1,10 @@
 package io.helenus.engine.cluster.metadata;
 
-import io.helenus.engine.auth.RoleCatalog;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.auth.RoleCatalog;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;

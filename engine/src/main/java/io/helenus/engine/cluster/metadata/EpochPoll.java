@@ -1,11 +1,11 @@
 package io.helenus.engine.cluster.metadata;
 
 import io.helenus.engine.cluster.ClusterNode;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.RequestFailure;
-import io.helenus.engine.messaging.ResponseHandler;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package io.helenus.engine.cluster.metadata;
 
-import io.helenus.engine.background.BackgroundTask;
-import io.helenus.engine.background.BackgroundTasks;
-import io.helenus.engine.background.Backoff;
-import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;

@@ -1,15 +1,15 @@
 package io.helenus.engine.cluster.metadata;
 
-import io.helenus.engine.background.BackgroundTask;
-import io.helenus.engine.background.BackgroundTasks;
-import io.helenus.engine.background.Backoff;
-import io.helenus.engine.background.Next;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.MemberPlacement;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

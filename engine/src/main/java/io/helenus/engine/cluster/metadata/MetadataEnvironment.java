@@ -1,7 +1,7 @@
 package io.helenus.engine.cluster.metadata;
 
-import io.helenus.engine.background.BackgroundTasks;
-import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.util.background.BackgroundTasks;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;

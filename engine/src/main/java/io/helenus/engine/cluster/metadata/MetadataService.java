@@ -15,15 +15,15 @@ import io.helenus.engine.cluster.agreement.AgreementRecord;
 import io.helenus.engine.cluster.agreement.AgreementRules;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.NewerVersionException;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.messaging.Verb;
-import io.helenus.engine.metadatalog.MetadataHistory;
-import io.helenus.engine.metadatalog.MetadataLog;
-import io.helenus.engine.metadatalog.NodeIdentity;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.metadatalog.MetadataHistory;
+import io.helenus.engine.storage.metadatalog.MetadataLog;
+import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import io.helenus.gossip.Endpoint;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -148,7 +148,7 @@ public final class MetadataService implements ClusterMetadata {
 
     /// Takes up what the log had. In the thread that made this object, before others use it.
     ///
-    /// @throws io.helenus.engine.metadatalog.CorruptMetadataException if that makes no sense
+    /// @throws io.helenus.engine.storage.metadatalog.CorruptMetadataException if that makes no sense
     public void restore(MetadataHistory history) {
         List<AgreementRecord> records = new ArrayList<>();
         long offset = 0;

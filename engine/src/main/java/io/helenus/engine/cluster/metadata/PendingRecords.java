@@ -1,9 +1,9 @@
 package io.helenus.engine.cluster.metadata;
 
 import io.helenus.engine.cluster.agreement.AgreementRecord;
-import io.helenus.engine.metadatalog.MetadataLog;
-import io.helenus.engine.metadatalog.MetadataRecord;
-import io.helenus.engine.metadatalog.NodeIdentity;
+import io.helenus.engine.storage.metadatalog.MetadataLog;
+import io.helenus.engine.storage.metadatalog.MetadataRecord;
+import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.helenus.engine.cluster.metadata;
 
 import io.helenus.engine.cluster.ClusterState;
-import io.helenus.engine.metadatalog.RestoreDetector;
+import io.helenus.engine.storage.metadatalog.RestoreDetector;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -49,7 +49,7 @@
 ///
 /// # On disk
 ///
-/// The file is `metadata.log`; see [io.helenus.engine.metadatalog]. Records that the state machine emits together are
+/// The file is `metadata.log`; see [io.helenus.engine.storage.metadatalog]. Records that the state machine emits together are
 /// written as one record with one fsync, so a sole member needs one fsync per change. If a write fails and left nothing on
 /// disk, the proposal fails and the log stays usable. If its result is unknown, the node logs an error and stops
 /// participating.

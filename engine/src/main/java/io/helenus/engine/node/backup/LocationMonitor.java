@@ -1,14 +1,14 @@
 package io.helenus.engine.node.backup;
 
-import io.helenus.engine.background.BackgroundTask;
-import io.helenus.engine.background.BackgroundTasks;
-import io.helenus.engine.background.Backoff;
-import io.helenus.engine.background.Next;
+import io.helenus.engine.backup.location.LocationGuard;
+import io.helenus.engine.backup.location.MissingArchiveKeys;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.location.LocationGuard;
-import io.helenus.engine.location.MissingArchiveKeys;
-import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.Executor;

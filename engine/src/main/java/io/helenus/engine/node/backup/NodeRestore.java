@@ -1,18 +1,18 @@
 package io.helenus.engine.node.backup;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.backup.restore.RestoreEnvironment;
+import io.helenus.engine.backup.restore.RestoreRows;
+import io.helenus.engine.backup.restore.RestoreService;
+import io.helenus.engine.backup.restore.cluster.RecoveryRoutes;
+import io.helenus.engine.backup.restore.cluster.SourceProbe;
+import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.node.NodeFiles;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.threads.NodeThreads;
-import io.helenus.engine.recovery.RecoveryRoutes;
-import io.helenus.engine.recovery.SourceProbe;
-import io.helenus.engine.restore.RestoreEnvironment;
-import io.helenus.engine.restore.RestoreRows;
-import io.helenus.engine.restore.RestoreService;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.gossip.Endpoint;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package io.helenus.engine.node.backup;
 
-import io.helenus.engine.objectstore.AwsEnvironment;
-import io.helenus.engine.objectstore.DirectoryStore;
-import io.helenus.engine.objectstore.GuardedStore;
-import io.helenus.engine.objectstore.LocationMarker;
-import io.helenus.engine.objectstore.ObjectStore;
-import io.helenus.engine.objectstore.RetryPolicy;
-import io.helenus.engine.objectstore.S3Store;
-import io.helenus.engine.objectstore.StoreLocation;
+import io.helenus.engine.storage.objectstore.AwsEnvironment;
+import io.helenus.engine.storage.objectstore.DirectoryStore;
+import io.helenus.engine.storage.objectstore.GuardedStore;
+import io.helenus.engine.storage.objectstore.LocationMarker;
+import io.helenus.engine.storage.objectstore.ObjectStore;
+import io.helenus.engine.storage.objectstore.RetryPolicy;
+import io.helenus.engine.storage.objectstore.S3Store;
+import io.helenus.engine.storage.objectstore.StoreLocation;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;

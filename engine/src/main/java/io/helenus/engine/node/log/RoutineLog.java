@@ -1,6 +1,6 @@
 package io.helenus.engine.node.log;
 
-import io.helenus.engine.metrics.LineBudget;
+import io.helenus.engine.util.metrics.LineBudget;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;

@@ -1,12 +1,12 @@
 package io.helenus.engine.node.log;
 
-import io.helenus.engine.metrics.registry.MetricSnapshot;
-import io.helenus.engine.metrics.registry.MetricSource;
 import io.helenus.engine.node.FailureGuard;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageListener;
 import io.helenus.engine.storage.TableName;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.metrics.registry.MetricSource;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;

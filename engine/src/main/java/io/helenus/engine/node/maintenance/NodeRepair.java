@@ -1,20 +1,20 @@
 package io.helenus.engine.node.maintenance;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.admin.RepairRoutes;
+import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
-import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.messaging.Messenger;
+import io.helenus.engine.maintenance.repair.RepairService;
+import io.helenus.engine.maintenance.repair.RepairSettings;
+import io.helenus.engine.maintenance.repair.merkle.RepairEnvironment;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.tables.RepairTableSource;
 import io.helenus.engine.node.threads.NodeThreads;
-import io.helenus.engine.repair.RepairTopology;
-import io.helenus.engine.repair.merkle.RepairEnvironment;
-import io.helenus.engine.repair.service.RepairService;
-import io.helenus.engine.repair.service.RepairSettings;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.server.admin.RepairRoutes;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 

@@ -1,13 +1,13 @@
 package io.helenus.engine.node.maintenance;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.background.TaskStatus;
-import io.helenus.engine.json.Json;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.schema.system.BackgroundTasksTable;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.background.TaskStatus;
+import io.helenus.engine.util.json.Json;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

@@ -1,19 +1,19 @@
 package io.helenus.engine.node.maintenance;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.admin.ViewCheckRoutes;
-import io.helenus.engine.admin.service.ViewBuildStatus;
-import io.helenus.engine.admin.service.ViewCheckService;
-import io.helenus.engine.metadatalog.ViewBuildStore;
+import io.helenus.engine.maintenance.view.build.LocalBaseRows;
+import io.helenus.engine.maintenance.view.build.ViewBuilds;
 import io.helenus.engine.node.log.StorageLog;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.tables.LocalNode;
 import io.helenus.engine.query.Tables;
 import io.helenus.engine.schema.system.VirtualTable;
-import io.helenus.engine.view.build.LocalBaseRows;
-import io.helenus.engine.view.build.ViewBuilds;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.server.admin.ViewCheckRoutes;
+import io.helenus.engine.server.admin.service.ViewBuildStatus;
+import io.helenus.engine.server.admin.service.ViewCheckService;
+import io.helenus.engine.storage.metadatalog.ViewBuildStore;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executor;

@@ -1,14 +1,14 @@
 package io.helenus.engine.node.monitoring;
 
-import io.helenus.engine.metrics.registry.MetricRegistry;
-import io.helenus.engine.metrics.registry.MetricSnapshot;
-import io.helenus.engine.monitoring.MetricsOptions;
-import io.helenus.engine.monitoring.MetricsServer;
-import io.helenus.engine.monitoring.Readiness;
-import io.helenus.engine.monitoring.sources.JvmSource;
-import io.helenus.engine.monitoring.sources.NodeSources;
 import io.helenus.engine.node.NodeOptions;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.server.monitoring.MetricsOptions;
+import io.helenus.engine.server.monitoring.MetricsServer;
+import io.helenus.engine.server.monitoring.Readiness;
+import io.helenus.engine.server.monitoring.sources.JvmSource;
+import io.helenus.engine.server.monitoring.sources.NodeSources;
+import io.helenus.engine.util.metrics.registry.MetricRegistry;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;

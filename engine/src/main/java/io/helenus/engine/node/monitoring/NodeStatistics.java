@@ -1,12 +1,5 @@
 package io.helenus.engine.node.monitoring;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.admin.service.HotPartitionReport;
-import io.helenus.engine.console.SlowQueryRoutes;
-import io.helenus.engine.metrics.NodeMetrics;
-import io.helenus.engine.metrics.registry.MetricSnapshot;
-import io.helenus.engine.monitoring.MetricsRoute;
 import io.helenus.engine.node.ClientService;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
@@ -18,7 +11,14 @@ import io.helenus.engine.schema.system.NodeViews;
 import io.helenus.engine.schema.system.QueriesTable;
 import io.helenus.engine.schema.system.TableViews;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.server.admin.service.HotPartitionReport;
+import io.helenus.engine.server.console.SlowQueryRoutes;
+import io.helenus.engine.server.monitoring.MetricsRoute;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.metrics.NodeMetrics;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

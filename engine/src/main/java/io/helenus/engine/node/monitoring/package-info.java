@@ -1,4 +1,4 @@
-/// The wiring of [io.helenus.engine.monitoring]: the metrics port with its threads, from the start of a node to its end.
+/// The wiring of [io.helenus.engine.server.monitoring]: the metrics port with its threads, from the start of a node to its end.
 @NullMarked
 package io.helenus.engine.node.monitoring;
 

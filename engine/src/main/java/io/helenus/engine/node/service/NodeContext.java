@@ -1,16 +1,16 @@
 package io.helenus.engine.node.service;
 
-import io.helenus.engine.background.BackgroundTasks;
+import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.compaction.Compactions;
 import io.helenus.engine.config.Settings;
-import io.helenus.engine.coordinator.Coordinator;
-import io.helenus.engine.hints.Hints;
-import io.helenus.engine.messaging.Timer;
-import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.node.threads.ExecutorFactory;
-import io.helenus.engine.schemaservice.SchemaService;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.hints.Hints;
+import io.helenus.engine.server.schema.SchemaService;
 import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.gossip.Endpoint;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;

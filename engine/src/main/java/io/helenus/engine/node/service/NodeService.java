@@ -1,10 +1,10 @@
 package io.helenus.engine.node.service;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.IOException;
 import java.util.List;
 
@@ -35,7 +35,7 @@ public interface NodeService extends AutoCloseable {
         return List.of();
     }
 
-    /// Adds the service's current metrics, under the rules of [io.helenus.engine.metrics.registry.MetricSource].
+    /// Adds the service's current metrics, under the rules of [io.helenus.engine.util.metrics.registry.MetricSource].
     default void collect(MetricSnapshot out) {}
 
     /// Starts the work that does not need other nodes.

@@ -1,10 +1,10 @@
 package io.helenus.engine.node.service;
 
-import io.helenus.engine.admin.AdminRoute;
-import io.helenus.engine.admin.NodeControl;
-import io.helenus.engine.messaging.Messenger;
-import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

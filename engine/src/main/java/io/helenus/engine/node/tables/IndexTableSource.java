@@ -1,6 +1,5 @@
 package io.helenus.engine.node.tables;
 
-import io.helenus.engine.index.ColumnIndex;
 import io.helenus.engine.schema.IndexSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
@@ -14,6 +13,7 @@ import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.TableIndexes;
+import io.helenus.engine.storage.index.format.ColumnIndex;
 import io.helenus.engine.types.TimeUuid;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableReader;

@@ -1,14 +1,14 @@
 package io.helenus.engine.node.tables;
 
-import io.helenus.engine.admin.service.ClusterViewSource;
-import io.helenus.engine.admin.service.PeerFacts;
 import io.helenus.engine.node.NodeOptions;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.schema.system.EstimateTables;
 import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.schema.system.NodeTables;
 import io.helenus.engine.schema.system.VirtualTable;
-import io.helenus.engine.schemaservice.SchemaService;
+import io.helenus.engine.server.admin.service.ClusterViewSource;
+import io.helenus.engine.server.admin.service.PeerFacts;
+import io.helenus.engine.server.schema.SchemaService;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.gossip.Endpoint;
 import java.net.InetSocketAddress;

@@ -1,10 +1,10 @@
 package io.helenus.engine.node.tables;
 
-import io.helenus.engine.metrics.registry.Histogram;
-import io.helenus.engine.metrics.registry.MetricFamily;
-import io.helenus.engine.metrics.registry.MetricRegistry;
 import io.helenus.engine.schema.system.MetricsTable;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.util.metrics.registry.Histogram;
+import io.helenus.engine.util.metrics.registry.MetricFamily;
+import io.helenus.engine.util.metrics.registry.MetricRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;

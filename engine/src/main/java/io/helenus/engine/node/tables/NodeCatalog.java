@@ -1,8 +1,8 @@
 package io.helenus.engine.node.tables;
 
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.placement.ClusterReplicas;
-import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.Tables;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;

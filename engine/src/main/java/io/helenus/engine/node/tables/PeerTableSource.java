@@ -1,18 +1,18 @@
 package io.helenus.engine.node.tables;
 
-import io.helenus.engine.admin.GossipStates;
-import io.helenus.engine.admin.service.Internode;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipNode;
-import io.helenus.engine.messaging.MessageTransport.DropReason;
-import io.helenus.engine.messaging.PeerStatistics;
-import io.helenus.engine.messaging.PeerStatistics.LaneStatistics;
+import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
+import io.helenus.engine.cluster.messaging.PeerStatistics;
+import io.helenus.engine.cluster.messaging.PeerStatistics.LaneStatistics;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.GossipTable;
 import io.helenus.engine.schema.system.InternodeTables;
 import io.helenus.engine.schema.system.InternodeTables.Count;
 import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.GossipStates;
+import io.helenus.engine.server.admin.service.Internode;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.helenus.engine.node.tables;
 
-import io.helenus.engine.repair.service.RepairProgress;
-import io.helenus.engine.repair.service.RepairService;
-import io.helenus.engine.repair.service.TableRepairStatus;
+import io.helenus.engine.maintenance.repair.RepairProgress;
+import io.helenus.engine.maintenance.repair.RepairService;
+import io.helenus.engine.maintenance.repair.TableRepairStatus;
 import io.helenus.engine.schema.system.RepairTables;
 import io.helenus.engine.schema.system.VirtualTable;
 import java.util.List;

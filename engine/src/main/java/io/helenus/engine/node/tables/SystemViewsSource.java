@@ -1,17 +1,17 @@
 package io.helenus.engine.node.tables;
 
 import io.helenus.engine.compaction.Compactions;
-import io.helenus.engine.hints.Hints;
-import io.helenus.engine.metrics.Measure;
-import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.node.ClientService;
 import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.schema.system.NodeViews;
 import io.helenus.engine.schema.system.QueriesTable;
+import io.helenus.engine.server.transport.ClientInfo;
+import io.helenus.engine.server.transport.NativeServer;
+import io.helenus.engine.server.transport.RunningRequest;
 import io.helenus.engine.storage.StorageEngine;
-import io.helenus.engine.transport.ClientInfo;
-import io.helenus.engine.transport.NativeServer;
-import io.helenus.engine.transport.RunningRequest;
+import io.helenus.engine.util.metrics.Measure;
+import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.sstable.cache.BlockCache;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,5 @@
 package io.helenus.engine.node.tables;
 
-import io.helenus.engine.metrics.Distribution;
-import io.helenus.engine.metrics.Measure;
-import io.helenus.engine.metrics.NodeMetrics;
 import io.helenus.engine.schema.system.TableViews;
 import io.helenus.engine.schema.system.TableViews.Latency;
 import io.helenus.engine.schema.system.TableViews.PerRead;
@@ -11,6 +8,9 @@ import io.helenus.engine.schema.system.TableViews.Values;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.metrics.Distribution;
+import io.helenus.engine.util.metrics.Measure;
+import io.helenus.engine.util.metrics.NodeMetrics;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 

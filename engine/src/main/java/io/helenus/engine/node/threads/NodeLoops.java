@@ -1,11 +1,11 @@
 package io.helenus.engine.node.threads;
 
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.connection.InternodeTls;
+import io.helenus.engine.cluster.messaging.connection.Sockets;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.messaging.Timer;
-import io.helenus.engine.messaging.connection.InternodeTls;
-import io.helenus.engine.messaging.connection.Sockets;
-import io.helenus.engine.transport.EventLoops;
-import io.helenus.engine.transport.TransportOptions;
+import io.helenus.engine.server.transport.EventLoops;
+import io.helenus.engine.server.transport.TransportOptions;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.io.IOException;

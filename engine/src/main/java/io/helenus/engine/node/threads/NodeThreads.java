@@ -1,8 +1,8 @@
 package io.helenus.engine.node.threads;
 
-import io.helenus.engine.budget.RequestBudget;
+import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.messaging.Timer;
+import io.helenus.engine.util.budget.RequestBudget;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executor;

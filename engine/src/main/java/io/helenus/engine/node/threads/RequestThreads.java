@@ -1,6 +1,6 @@
 package io.helenus.engine.node.threads;
 
-import io.helenus.engine.budget.RequestBudget;
+import io.helenus.engine.util.budget.RequestBudget;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;

@@ -1,9 +1,9 @@
 package io.helenus.engine.query.access;
 
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
-import io.helenus.engine.auth.RoleCatalog;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.schema.Schema;
 import org.jspecify.annotations.Nullable;
 

@@ -1,16 +1,16 @@
 package io.helenus.engine.query.access;
 
-import static io.helenus.engine.auth.Permission.EXECUTE;
-import static io.helenus.engine.auth.Permission.MODIFY;
-import static io.helenus.engine.auth.Permission.SELECT;
-import static io.helenus.engine.auth.Permission.SELECT_MASKED;
-import static io.helenus.engine.auth.Permission.UNMASK;
+import static io.helenus.engine.cluster.auth.Permission.EXECUTE;
+import static io.helenus.engine.cluster.auth.Permission.MODIFY;
+import static io.helenus.engine.cluster.auth.Permission.SELECT;
+import static io.helenus.engine.cluster.auth.Permission.SELECT_MASKED;
+import static io.helenus.engine.cluster.auth.Permission.UNMASK;
 
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Relation;
 import io.helenus.cql.ast.Select;
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.Resource;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.query.plan.IfClause;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.select.SelectPlan;

@@ -1,11 +1,11 @@
 package io.helenus.engine.query.access;
 
 import io.helenus.cql.ast.AuthStatement;
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
-import io.helenus.engine.auth.Role;
-import io.helenus.engine.auth.RoleChange;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.cluster.auth.Role;
+import io.helenus.engine.cluster.auth.RoleChange;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;

@@ -1,8 +1,8 @@
 package io.helenus.engine.query.access;
 
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

@@ -5,11 +5,11 @@ import static io.helenus.engine.types.NativeType.TEXT;
 
 import io.helenus.cql.ast.AuthStatement;
 import io.helenus.cql.ast.Identifier;
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
-import io.helenus.engine.auth.Role;
-import io.helenus.engine.auth.RoleCatalog;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.cluster.auth.Role;
+import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;

@@ -1,18 +1,18 @@
 package io.helenus.engine.query.access;
 
-import static io.helenus.engine.auth.Permission.ALTER;
-import static io.helenus.engine.auth.Permission.CREATE;
-import static io.helenus.engine.auth.Permission.DROP;
-import static io.helenus.engine.auth.Permission.EXECUTE;
+import static io.helenus.engine.cluster.auth.Permission.ALTER;
+import static io.helenus.engine.cluster.auth.Permission.CREATE;
+import static io.helenus.engine.cluster.auth.Permission.DROP;
+import static io.helenus.engine.cluster.auth.Permission.EXECUTE;
 
 import io.helenus.cql.ast.FieldDefinition;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.SchemaStatement;
 import io.helenus.cql.ast.TypeName;
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.schema.AggregateSchema;

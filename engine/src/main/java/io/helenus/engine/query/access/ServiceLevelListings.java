@@ -6,12 +6,12 @@ import static io.helenus.engine.types.NativeType.TEXT;
 
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.ServiceLevelStatement;
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.EffectiveServiceLevel;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
-import io.helenus.engine.auth.RoleCatalog;
-import io.helenus.engine.auth.ServiceLevel;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.EffectiveServiceLevel;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.cluster.auth.RoleCatalog;
+import io.helenus.engine.cluster.auth.ServiceLevel;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.types.Wire;
 import java.util.ArrayList;

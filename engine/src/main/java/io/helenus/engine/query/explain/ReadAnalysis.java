@@ -2,9 +2,6 @@ package io.helenus.engine.query.explain;
 
 import static io.helenus.engine.query.explain.Explanation.count;
 
-import io.helenus.engine.budget.Charge;
-import io.helenus.engine.coordinator.read.ReadExecutor;
-import io.helenus.engine.coordinator.read.ReadProfile;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.Request;
@@ -14,6 +11,9 @@ import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.FetchedColumns;
+import io.helenus.engine.replication.read.ReadExecutor;
+import io.helenus.engine.replication.read.ReadProfile;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowCursor;

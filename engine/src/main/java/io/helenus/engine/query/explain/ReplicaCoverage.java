@@ -1,10 +1,10 @@
 package io.helenus.engine.query.explain;
 
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.placement.KeyspaceReplicas;
-import io.helenus.engine.placement.ReplicaNode;
-import io.helenus.engine.placement.ReplicaSet;
 import io.helenus.engine.query.explain.Explanation.Step;
 import io.helenus.engine.query.plan.PartitionRestrictions.TokenRange;
 import java.util.LinkedHashMap;

@@ -10,10 +10,10 @@
 /// | `ReadAdvisor` | the hints that follow from a plan |
 ///
 /// Called by the query processor, on a thread that may block, after the statement has been authorized. A plan is
-/// derived from the same [io.helenus.engine.coordinator.read.ReadCommand] that the statement would execute. Nothing
+/// derived from the same [io.helenus.engine.replication.read.ReadCommand] that the statement would execute. Nothing
 /// here builds a mutation.
 ///
-/// Measurements of replicas are collected by a [io.helenus.engine.coordinator.read.ReadProfile]. Other reads have none,
+/// Measurements of replicas are collected by a [io.helenus.engine.replication.read.ReadProfile]. Other reads have none,
 /// and only test that reference for null.
 @NullMarked
 package io.helenus.engine.query.explain;

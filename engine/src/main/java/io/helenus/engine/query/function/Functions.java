@@ -2,7 +2,7 @@ package io.helenus.engine.query.function;
 
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
-import io.helenus.engine.auth.Resource;
+import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.types.CqlType;
 import java.util.ArrayList;

@@ -1,7 +1,6 @@
 package io.helenus.engine.query.function;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.json.Json;
 import io.helenus.engine.query.json.JsonReader;
 import io.helenus.engine.query.json.JsonWriter;
 import io.helenus.engine.query.value.Evaluation;
@@ -9,6 +8,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.function;
 
-import io.helenus.engine.auth.Resource;
+import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.AggregateSchema;

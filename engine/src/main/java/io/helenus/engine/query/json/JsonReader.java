@@ -1,7 +1,6 @@
 package io.helenus.engine.query.json;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.json.Json;
 import io.helenus.engine.query.term.Values;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
@@ -13,6 +12,7 @@ import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.VectorType;
+import io.helenus.engine.util.json.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.helenus.engine.query.json;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.json.Json;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.util.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.query.plan.Restriction.Bound;
 import io.helenus.engine.query.plan.Restriction.Containing;
 import io.helenus.engine.query.plan.Restriction.Equal;
@@ -11,6 +10,7 @@ import io.helenus.engine.query.plan.Restriction.Like;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.sstable.model.ByteWriter;

@@ -1,7 +1,7 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.util.budget.Charge;
 
 /// The keys that the IN restrictions of a WHERE clause select: the Cartesian product of their values. A short statement
 /// can select more keys than fit in memory.

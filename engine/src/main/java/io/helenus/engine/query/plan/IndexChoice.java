@@ -1,9 +1,9 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.index.ColumnIndex;
-import io.helenus.engine.index.ColumnIndex.Question;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.index.format.ColumnIndex;
+import io.helenus.engine.storage.index.format.ColumnIndex.Question;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

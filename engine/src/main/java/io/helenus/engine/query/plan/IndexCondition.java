@@ -1,8 +1,8 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.index.ColumnIndex;
-import io.helenus.engine.index.IndexSearch;
 import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.storage.index.format.ColumnIndex;
+import io.helenus.engine.storage.index.format.IndexSearch;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.index.ColumnIndex;
-import io.helenus.engine.index.IndexedEntry;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.index.format.ColumnIndex;
+import io.helenus.engine.storage.index.format.IndexedEntry;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import java.util.List;

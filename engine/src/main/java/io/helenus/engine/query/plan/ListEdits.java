@@ -1,7 +1,7 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.Arrays;

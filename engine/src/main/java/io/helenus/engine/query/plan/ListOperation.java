@@ -1,6 +1,5 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Slice;
@@ -8,6 +7,7 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
+import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;

@@ -1,13 +1,13 @@
 package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.index.ColumnIndex;
-import io.helenus.engine.index.IndexSearch;
-import io.helenus.engine.index.TextPattern;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.storage.index.format.ColumnIndex;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.index.format.TextPattern;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.MapType;

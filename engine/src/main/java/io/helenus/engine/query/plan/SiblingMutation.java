@@ -2,8 +2,8 @@ package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.term.ValueTerm;
-import io.helenus.engine.siblings.CausalContext;
-import io.helenus.engine.siblings.Dot;
+import io.helenus.engine.replication.siblings.CausalContext;
+import io.helenus.engine.replication.siblings.Dot;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.sstable.model.ByteWriter;

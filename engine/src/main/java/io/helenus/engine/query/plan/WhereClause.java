@@ -1,6 +1,6 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.coordinator.read.PositionRange;
+import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;

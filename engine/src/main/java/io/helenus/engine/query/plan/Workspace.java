@@ -1,11 +1,11 @@
 package io.helenus.engine.query.plan;
 
-import io.helenus.engine.budget.Charge;
-import io.helenus.engine.guardrails.GuardrailCheck;
+import io.helenus.engine.query.guardrails.GuardrailCheck;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowWriter;
 import org.jspecify.annotations.Nullable;

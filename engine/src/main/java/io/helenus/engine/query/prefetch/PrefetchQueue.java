@@ -1,8 +1,8 @@
 package io.helenus.engine.query.prefetch;
 
-import io.helenus.engine.coordinator.read.ReadExecutor;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.plan.PartitionKeys;
+import io.helenus.engine.replication.read.ReadExecutor;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.PartitionBatch;

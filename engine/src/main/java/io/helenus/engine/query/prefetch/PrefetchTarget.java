@@ -1,6 +1,6 @@
 package io.helenus.engine.query.prefetch;
 
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import java.util.List;
 
 /// The table of a prepared point read, and where its values have the partition key. Immutable.

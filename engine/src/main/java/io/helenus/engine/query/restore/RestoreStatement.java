@@ -1,8 +1,8 @@
 package io.helenus.engine.query.restore;
 
 import io.helenus.cql.ast.RestoreTable;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.access.Grants;
 import io.helenus.engine.query.access.Requirement;

@@ -1,11 +1,11 @@
 package io.helenus.engine.query.restore;
 
-import io.helenus.engine.auth.Authorizer;
-import io.helenus.engine.auth.Permission;
-import io.helenus.engine.auth.Resource;
-import io.helenus.engine.guardrails.GuardrailCheck;
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.SchemaAuthority;
+import io.helenus.engine.query.guardrails.GuardrailCheck;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;

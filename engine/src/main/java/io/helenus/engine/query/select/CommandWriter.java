@@ -1,17 +1,17 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.read.PositionRange;
-import io.helenus.engine.coordinator.read.ReadCommand;
-import io.helenus.engine.guardrails.Threshold;
-import io.helenus.engine.index.IndexSearch;
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.query.guardrails.Threshold;
 import io.helenus.engine.query.plan.IndexChoice;
 import io.helenus.engine.query.plan.IndexCondition;
 import io.helenus.engine.query.plan.PartitionRestrictions.TokenRange;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.value.Slice;
-import io.helenus.engine.tracing.Trace;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.util.tracing.Trace;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;

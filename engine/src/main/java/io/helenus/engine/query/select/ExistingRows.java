@@ -1,15 +1,15 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.budget.Charge;
-import io.helenus.engine.coordinator.read.RowAccess;
-import io.helenus.engine.coordinator.read.WatchedCursor;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.read.WatchedCursor;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;

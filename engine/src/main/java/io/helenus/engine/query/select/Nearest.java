@@ -1,11 +1,11 @@
 package io.helenus.engine.query.select;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.index.IndexSearch;
-import io.helenus.engine.index.vector.Similarity;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.index.vector.Similarity;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,6 @@ package io.helenus.engine.query.select;
 
 import io.helenus.cql.ast.Select;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.index.ColumnIndex;
-import io.helenus.engine.index.vector.Similarity;
 import io.helenus.engine.query.plan.WhereAnalyzer;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.selector.FetchedColumns;
@@ -12,6 +10,8 @@ import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.index.format.ColumnIndex;
+import io.helenus.engine.storage.index.vector.Similarity;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.VectorType;
 import java.util.List;

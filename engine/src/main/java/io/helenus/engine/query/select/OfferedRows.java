@@ -1,12 +1,12 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
-import io.helenus.engine.siblings.SiblingLimit;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.siblings.SiblingLimit;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;

@@ -1,6 +1,5 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.Recipient;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.result.ResultKind;
@@ -9,6 +8,7 @@ import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadLimitException;
 import io.helenus.sstable.model.RowKeys;

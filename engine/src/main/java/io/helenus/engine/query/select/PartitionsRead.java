@@ -1,9 +1,9 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.read.PositionRange;
-import io.helenus.engine.coordinator.read.ReadCommand;
-import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.query.Request;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;

@@ -1,8 +1,8 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.request.RequestDeadline;
-import io.helenus.engine.fairness.ReadSlot;
+import io.helenus.engine.cluster.fairness.ReadSlot;
 import io.helenus.engine.query.Recipient;
+import io.helenus.engine.replication.request.RequestDeadline;
 
 /// How much a request may look at before it has to be asked whether it may go on: on an event loop it may not, so
 /// that the loop is soon free again; elsewhere it may as long as somebody waits for it. Reused; one thread.

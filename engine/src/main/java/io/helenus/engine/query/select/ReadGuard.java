@@ -2,7 +2,6 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.metrics.UserText;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.plan.PartitionKeys;
 import io.helenus.engine.query.selector.FetchedColumns;
@@ -10,6 +9,7 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.Names;
+import io.helenus.engine.util.metrics.UserText;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowKeys;

@@ -5,7 +5,7 @@ import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
-import io.helenus.engine.siblings.Dot;
+import io.helenus.engine.replication.siblings.Dot;
 import io.helenus.engine.types.ElementWriter;
 import io.helenus.sstable.model.ByteWriter;
 import org.jspecify.annotations.Nullable;

@@ -1,13 +1,13 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.RowValues;
 import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.replication.siblings.CausalContext;
+import io.helenus.engine.replication.siblings.VersionKeys;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.siblings.CausalContext;
-import io.helenus.engine.siblings.VersionKeys;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ReadTally;
 import io.helenus.sstable.model.RowCursor;

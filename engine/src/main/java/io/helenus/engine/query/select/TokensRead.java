@@ -1,7 +1,7 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.read.PositionRange;
-import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;

@@ -1,12 +1,12 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.coordinator.read.PositionRange;
 import io.helenus.engine.query.plan.PartitionKeys;
 import io.helenus.engine.query.plan.PartitionRestrictions;
 import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.plan.Workspace;
 import io.helenus.engine.query.selector.ComputedRow;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.gossip.ring.Murmur3Token;

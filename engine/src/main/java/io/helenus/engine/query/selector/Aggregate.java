@@ -1,10 +1,10 @@
 package io.helenus.engine.query.selector;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;

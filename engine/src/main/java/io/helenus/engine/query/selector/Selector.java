@@ -1,6 +1,5 @@
 package io.helenus.engine.query.selector;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.function.ScalarFunction;
 import io.helenus.engine.query.term.FunctionTerm;
 import io.helenus.engine.query.term.ValueTerm;
@@ -8,6 +7,7 @@ import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,15 +1,15 @@
 package io.helenus.engine.query.timeout;
 
+import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.request.RequestDeadline;
-import io.helenus.engine.coordinator.request.WriteType;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.fairness.ServiceLevelScheduler;
-import io.helenus.engine.placement.KeyspaceReplicas;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.replication.request.RequestDeadline;
+import io.helenus.engine.replication.request.WriteType;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;

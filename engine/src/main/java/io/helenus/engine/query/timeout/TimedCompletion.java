@@ -1,8 +1,8 @@
 package io.helenus.engine.query.timeout;
 
-import io.helenus.engine.coordinator.request.RequestDeadline;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.RequestHandler.Completion;
+import io.helenus.engine.replication.request.RequestDeadline;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;

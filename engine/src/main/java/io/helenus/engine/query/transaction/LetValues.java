@@ -1,8 +1,8 @@
 package io.helenus.engine.query.transaction;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.result.ResultReader;
 import io.helenus.engine.query.value.ReferenceValues;
+import io.helenus.engine.util.budget.Charge;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,14 +1,14 @@
 package io.helenus.engine.query.transaction;
 
-import io.helenus.engine.coordinator.read.PositionRange;
-import io.helenus.engine.coordinator.read.ReadCommand;
-import io.helenus.engine.coordinator.read.RowAccess;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.transaction.Participant;
+import io.helenus.engine.replication.transaction.Snapshot;
+import io.helenus.engine.replication.transaction.Transactions;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.transaction.Participant;
-import io.helenus.engine.transaction.Snapshot;
-import io.helenus.engine.transaction.Transactions;
 import io.helenus.sstable.model.RowCursor;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.transaction;
 
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.SelectPlan;

@@ -1,9 +1,9 @@
 package io.helenus.engine.query.value;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.udf.RequestCalls;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.helenus.engine.query.value;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.util.budget.Charge;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 

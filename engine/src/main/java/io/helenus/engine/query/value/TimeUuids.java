@@ -1,6 +1,6 @@
 package io.helenus.engine.query.value;
 
-import io.helenus.engine.clock.IssuedTimes;
+import io.helenus.engine.cluster.clock.IssuedTimes;
 import io.helenus.engine.types.TimeUuid;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;

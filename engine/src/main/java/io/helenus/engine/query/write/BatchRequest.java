@@ -1,13 +1,9 @@
 package io.helenus.engine.query.write;
 
-import io.helenus.engine.coordinator.request.ClientErrors;
-import io.helenus.engine.coordinator.request.ReplicaClient;
-import io.helenus.engine.coordinator.request.RequestDeadline;
-import io.helenus.engine.coordinator.request.WriteType;
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.placement.KeyspaceReplicas;
-import io.helenus.engine.placement.RequestTimeouts;
 import io.helenus.engine.query.BatchKinds;
 import io.helenus.engine.query.BatchPart;
 import io.helenus.engine.query.BoundValues;
@@ -15,7 +11,11 @@ import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.WriteRoute;
-import io.helenus.engine.replica.PartitionLocks;
+import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.RequestDeadline;
+import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,8 @@
 package io.helenus.engine.query.write;
 
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.read.PositionRange;
-import io.helenus.engine.coordinator.read.ReadCommand;
-import io.helenus.engine.coordinator.read.RowAccess;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.placement.ReplicatedTable;
 import io.helenus.engine.query.Statement;
 import io.helenus.engine.query.Worker;
 import io.helenus.engine.query.plan.ColumnCondition;
@@ -14,6 +11,9 @@ import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.select.Applied;
 import io.helenus.engine.query.select.ExistingRows;
 import io.helenus.engine.query.selector.Masks;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.sstable.model.ByteWriter;

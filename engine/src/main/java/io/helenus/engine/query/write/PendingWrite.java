@@ -1,12 +1,12 @@
 package io.helenus.engine.query.write;
 
-import io.helenus.engine.coordinator.request.RequestDeadline;
-import io.helenus.engine.coordinator.request.WriteType;
-import io.helenus.engine.coordinator.write.WriteCompletion;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.Completion;
-import io.helenus.engine.replica.PartitionLocks.Turn;
+import io.helenus.engine.replication.replica.PartitionLocks.Turn;
+import io.helenus.engine.replication.request.RequestDeadline;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.write.WriteCompletion;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

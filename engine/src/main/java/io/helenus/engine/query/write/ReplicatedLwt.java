@@ -1,14 +1,14 @@
 package io.helenus.engine.query.write;
 
-import io.helenus.engine.coordinator.request.WriteType;
-import io.helenus.engine.coordinator.write.MutationBatch;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.paxos.ConditionalWrite;
-import io.helenus.engine.paxos.PaxosRequest;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.Worker;
 import io.helenus.engine.query.WorkerPool;
-import io.helenus.engine.replica.PartitionLocks.Turn;
+import io.helenus.engine.replication.paxos.ConditionalWrite;
+import io.helenus.engine.replication.paxos.PaxosRequest;
+import io.helenus.engine.replication.replica.PartitionLocks.Turn;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.write.MutationBatch;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.SSTableVersionException;
 import io.helenus.sstable.model.BlockNotCachedException;

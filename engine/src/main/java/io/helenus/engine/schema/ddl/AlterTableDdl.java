@@ -345,7 +345,7 @@ final class AlterTableDdl {
                 TableOptionRules.altered(table, deferTransactions(table, options), context));
     }
 
-    /// An existing table accepts transactions only when [io.helenus.engine.activation] has made its replicas agree.
+    /// An existing table accepts transactions only when [io.helenus.engine.maintenance.activation] has made its replicas agree.
     private TableOptions deferTransactions(TableSchema table, TableOptions options) {
         if (options.transactionalMode() != TransactionalMode.FULL
                 || table.options().transactionalMode() == TransactionalMode.FULL) {

@@ -1,9 +1,9 @@
 package io.helenus.engine.schema.system;
 
-import io.helenus.engine.background.TaskStatus;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.Wire;
+import io.helenus.engine.util.background.TaskStatus;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

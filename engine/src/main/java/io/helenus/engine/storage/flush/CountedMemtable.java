@@ -1,6 +1,6 @@
 package io.helenus.engine.storage.flush;
 
-import io.helenus.engine.index.IndexedTerms;
+import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.memtable.ChunkPool;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtableReaders;

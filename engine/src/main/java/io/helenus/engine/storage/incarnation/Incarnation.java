@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// Tracks which incarnation of a table a store holds, and decides whether a mutation belongs to an earlier one. An
-/// incarnation is identified by the schema epoch at which it began; [io.helenus.engine.schemaservice] has the protocol.
+/// incarnation is identified by the schema epoch at which it began; [io.helenus.engine.server.schema] has the protocol.
 /// One thread at a time changes it; any thread reads it.
 public final class Incarnation {
     /// For this long after a replica has emptied a table, a write to the ended incarnation counts as concurrent with

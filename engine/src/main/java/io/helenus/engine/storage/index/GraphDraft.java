@@ -1,14 +1,14 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.index.FilePostings;
-import io.helenus.engine.index.GraphFile;
-import io.helenus.engine.index.IndexFile;
-import io.helenus.engine.index.IndexedTerms;
-import io.helenus.engine.index.VectorIndex;
-import io.helenus.engine.index.vector.GraphBuild;
-import io.helenus.engine.index.vector.VectorSet;
 import io.helenus.engine.storage.ComponentDraft;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.index.format.FilePostings;
+import io.helenus.engine.storage.index.format.GraphFile;
+import io.helenus.engine.storage.index.format.IndexFile;
+import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.index.format.VectorIndex;
+import io.helenus.engine.storage.index.vector.GraphBuild;
+import io.helenus.engine.storage.index.vector.VectorSet;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.SSTableReader;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.index.IndexFile;
-import io.helenus.engine.index.IndexedEntry;
-import io.helenus.engine.index.IndexedTerms;
-import io.helenus.engine.index.PostingSorter;
 import io.helenus.engine.storage.ComponentDraft;
 import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.index.format.IndexFile;
+import io.helenus.engine.storage.index.format.IndexedEntry;
+import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.index.format.PostingSorter;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableCursor;

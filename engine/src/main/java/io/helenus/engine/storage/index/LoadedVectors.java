@@ -1,11 +1,11 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.index.FilePostings;
-import io.helenus.engine.index.GraphFile;
-import io.helenus.engine.index.VectorIndex;
-import io.helenus.engine.index.vector.Candidates;
-import io.helenus.engine.index.vector.VectorSet;
-import io.helenus.engine.index.vector.WantedVector;
+import io.helenus.engine.storage.index.format.FilePostings;
+import io.helenus.engine.storage.index.format.GraphFile;
+import io.helenus.engine.storage.index.format.VectorIndex;
+import io.helenus.engine.storage.index.vector.Candidates;
+import io.helenus.engine.storage.index.vector.VectorSet;
+import io.helenus.engine.storage.index.vector.WantedVector;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableReader;

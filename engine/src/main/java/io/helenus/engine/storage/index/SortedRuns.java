@@ -1,9 +1,9 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.index.IndexFile;
-import io.helenus.engine.index.PostingSorter;
 import io.helenus.engine.storage.SSTableDraft;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.index.format.IndexFile;
+import io.helenus.engine.storage.index.format.PostingSorter;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.sstable.cache.BlockCache;
 import io.helenus.sstable.file.SSTableReader;

@@ -1,11 +1,11 @@
 package io.helenus.engine.storage.index;
 
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.index.IndexedTerms;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.View;
 import io.helenus.engine.storage.flush.CountedMemtable;
+import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.sstable.file.CorruptSSTableException;
 import java.io.IOException;
 import java.util.ArrayList;

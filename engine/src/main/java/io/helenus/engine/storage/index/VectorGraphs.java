@@ -1,12 +1,12 @@
 package io.helenus.engine.storage.index;
 
-import io.helenus.engine.index.GraphFile;
-import io.helenus.engine.index.IndexFile;
-import io.helenus.engine.index.IndexedTerms;
-import io.helenus.engine.index.VectorIndex;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.index.format.GraphFile;
+import io.helenus.engine.storage.index.format.IndexFile;
+import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.manifest.Component;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.file.ReadBuffer;

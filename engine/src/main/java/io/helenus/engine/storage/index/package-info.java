@@ -1,5 +1,5 @@
 /// Builds, opens and removes the index components of SSTables, and runs vector searches. The formats are in
-/// [io.helenus.engine.index]. Internal to [io.helenus.engine.storage]; builds run on threads that may do I/O.
+/// [io.helenus.engine.storage.index.format]. Internal to [io.helenus.engine.storage]; builds run on threads that may do I/O.
 ///
 /// | class                           | job                                                           |
 /// |---------------------------------|---------------------------------------------------------------|

@@ -1,6 +1,6 @@
 package io.helenus.engine.storage.memtable;
 
-import io.helenus.engine.index.IndexedTerms;
+import io.helenus.engine.storage.index.format.IndexedTerms;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.WriteCallback;
 import io.helenus.sstable.model.RowCursor;

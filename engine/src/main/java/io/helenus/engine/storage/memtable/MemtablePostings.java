@@ -1,7 +1,7 @@
 package io.helenus.engine.storage.memtable;
 
-import io.helenus.engine.index.IndexSearch;
-import io.helenus.engine.index.Postings;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.index.format.Postings;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.helenus.engine.storage.memtable;
 
-import io.helenus.engine.index.IndexedEntry;
-import io.helenus.engine.index.IndexedTerms;
-import io.helenus.engine.index.PostingCollector;
-import io.helenus.engine.index.Postings;
+import io.helenus.engine.storage.index.format.IndexedEntry;
+import io.helenus.engine.storage.index.format.IndexedTerms;
+import io.helenus.engine.storage.index.format.PostingCollector;
+import io.helenus.engine.storage.index.format.Postings;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;

@@ -31,7 +31,7 @@
 /// |                | deletion time | u32         |                                                |
 ///
 /// From feature level 5 on, a mutation of a table with a change feed may end with code 3 and a change mark
-/// ([io.helenus.engine.changelog]). Messages, hints, the batchlog and Paxos state keep it; the commit log has the change's log
+/// ([io.helenus.engine.storage.changefeed]). Messages, hints, the batchlog and Paxos state keep it; the commit log has the change's log
 /// row instead.
 ///
 /// A mutation whose first byte is `82` contains counter increments, whose shards do not belong to a node yet. A

@@ -1,8 +1,8 @@
 package io.helenus.engine.storage.read;
 
-import io.helenus.engine.index.PlaceCursor;
-import io.helenus.engine.index.Places;
 import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.index.format.PlaceCursor;
+import io.helenus.engine.storage.index.format.Places;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;

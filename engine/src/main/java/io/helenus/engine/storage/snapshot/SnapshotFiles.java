@@ -1,10 +1,10 @@
 package io.helenus.engine.storage.snapshot;
 
-import io.helenus.engine.json.Json;
 import io.helenus.engine.storage.Snapshot;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestFile;
+import io.helenus.engine.util.json.Json;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,7 +1,7 @@
 package io.helenus.engine.types.number;
 
-import io.helenus.engine.budget.Charge;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.util.budget.Charge;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.helenus.engine.cluster.ClusterFormatException;
 import io.helenus.engine.cluster.LogEntry;
-import io.helenus.engine.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.helenus.engine.cluster.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.metadatalog.NioMetadataFiles;
+import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,7 +6,6 @@ import static io.helenus.engine.cluster.metadata.ServiceCluster.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.background.BackgroundTasks;
 import io.helenus.engine.cluster.ClusterFixture;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterPlans;
@@ -15,6 +14,7 @@ import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.LevelThreeFixture;
 import io.helenus.engine.cluster.agreement.Outcome;
 import io.helenus.engine.cluster.metadata.ServiceCluster.Member;
+import io.helenus.engine.util.background.BackgroundTasks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

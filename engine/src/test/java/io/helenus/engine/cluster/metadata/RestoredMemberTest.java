@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.metadata.ServiceCluster.Member;
-import io.helenus.engine.messaging.MessagingVersion;
-import io.helenus.engine.metadatalog.MetadataLog;
+import io.helenus.engine.storage.metadatalog.MetadataLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

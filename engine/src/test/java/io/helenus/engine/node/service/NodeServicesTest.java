@@ -3,7 +3,7 @@ package io.helenus.engine.node.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.helenus.engine.node.threads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.budget.RequestBudget;
+import io.helenus.engine.util.budget.RequestBudget;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

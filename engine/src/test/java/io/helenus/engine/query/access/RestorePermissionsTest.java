@@ -5,8 +5,8 @@ import static io.helenus.engine.query.access.SecuredNodes.denied;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.backup.restore.ManualClock;
 import io.helenus.engine.query.PeerConnection;
-import io.helenus.engine.restore.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

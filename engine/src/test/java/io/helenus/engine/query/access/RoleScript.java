@@ -1,6 +1,6 @@
 package io.helenus.engine.query.access;
 
-import io.helenus.engine.auth.Permission;
+import io.helenus.engine.cluster.auth.Permission;
 import io.helenus.engine.query.Answer;
 import io.helenus.engine.query.PeerConnection;
 import io.helenus.engine.query.Script;

@@ -1,7 +1,7 @@
 package io.helenus.engine.query.cluster;
 
 import io.helenus.engine.Helenus;
-import io.helenus.engine.json.Json;
+import io.helenus.engine.util.json.Json;
 import io.helenus.testing.Reserved;
 import java.io.IOException;
 import java.io.UncheckedIOException;

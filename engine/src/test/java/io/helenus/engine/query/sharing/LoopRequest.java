@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.coordinator.read.AsyncRead;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.Answer;
 import io.helenus.engine.query.ClientState;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.replication.read.AsyncRead;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,7 +15,7 @@ import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.WholeSchemaCodec;
-import io.helenus.engine.schemaservice.TableCompactions;
+import io.helenus.engine.server.schema.TableCompactions;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,19 +1,19 @@
 package io.helenus.test.simulation.data;
 
 import io.helenus.cql.ast.SchemaStatement;
-import io.helenus.engine.auth.RoleCatalog;
-import io.helenus.engine.auth.RoleChange;
-import io.helenus.engine.auth.Roles;
-import io.helenus.engine.guardrails.GuardrailCheck;
-import io.helenus.engine.placement.ClusterReplicas;
-import io.helenus.engine.placement.ReplicatedTable;
+import io.helenus.engine.cluster.auth.RoleCatalog;
+import io.helenus.engine.cluster.auth.RoleChange;
+import io.helenus.engine.cluster.auth.Roles;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.query.SchemaAuthority;
 import io.helenus.engine.query.Tables;
+import io.helenus.engine.query.guardrails.GuardrailCheck;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.VirtualTable;
-import io.helenus.engine.schemaservice.TableTruncation;
+import io.helenus.engine.server.schema.TableTruncation;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import java.time.Duration;

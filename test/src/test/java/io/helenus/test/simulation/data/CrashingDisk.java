@@ -2,8 +2,8 @@ package io.helenus.test.simulation.data;
 
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
-import io.helenus.engine.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -7,7 +7,7 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Release;
-import io.helenus.engine.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.schema.Schema;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;

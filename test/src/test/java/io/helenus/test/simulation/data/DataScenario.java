@@ -3,7 +3,7 @@ package io.helenus.test.simulation.data;
 import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.commitlog.SyncMode;
-import io.helenus.engine.repair.service.RepairSettings;
+import io.helenus.engine.maintenance.repair.RepairSettings;
 import io.helenus.test.simulation.Simulation;
 import java.time.Duration;
 import java.util.ArrayList;

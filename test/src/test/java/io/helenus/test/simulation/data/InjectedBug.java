@@ -17,19 +17,19 @@ public record InjectedBug(String name, String file, String right, String wrong) 
     public static final InjectedBug HINTS_LOST =
             new InjectedBug(
                     "hints are lost at a restart",
-                    "hints/HintFiles.java",
+                    "replication/hints/HintFiles.java",
                     "if (check(files, file, name.host())) {",
                     "if (!check(files, file, name.host())) {");
     public static final InjectedBug ACCEPT_NOT_SYNCED =
             new InjectedBug(
                     "an accepted proposal is not fsynced",
-                    "paxos/PaxosAcceptor.java",
+                    "replication/paxos/PaxosAcceptor.java",
                     "storage.writeForced(table, mutation, 0, length, this)",
                     "storage.write(table, mutation, 0, length, this)");
     public static final InjectedBug PROMISE_FORGOTTEN =
             new InjectedBug(
                     "a promise is forgotten in a crash",
-                    "paxos/PaxosAcceptor.java",
+                    "replication/paxos/PaxosAcceptor.java",
                     "forgotten.isAfter(known.promised()) ? known.promise(forgotten) : known",
                     "known");
 
@@ -49,7 +49,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
     public static final InjectedBug NO_PENDING_WRITES =
             new InjectedBug(
                     "pending replicas of a keyspace get no writes",
-                    "placement/PlacementUpdater.java",
+                    "cluster/placement/PlacementUpdater.java",
                     "now.alsoWrittenBy(keyspace)",
                     "null");
 
@@ -57,25 +57,25 @@ public record InjectedBug(String name, String file, String right, String wrong) 
     public static final InjectedBug STREAM_OUTLIVES_TRUNCATION =
             new InjectedBug(
                     "streamed files outlive a truncation",
-                    "transfer/IncomingSSTables.java",
+                    "maintenance/streaming/IncomingSSTables.java",
                     "table.engine().nanoTime() - startNanos",
                     "-1");
     public static final InjectedBug SOURCE_NOT_TRUNCATED_YET =
             new InjectedBug(
                     "files are streamed from a node that has yet to truncate",
-                    "transfer/SSTableReceiver.java",
+                    "maintenance/streaming/SSTableReceiver.java",
                     "requireSameTruncations(opened);",
                     ";");
     public static final InjectedBug ONE_SOURCE_ONLY =
             new InjectedBug(
                     "streamed files are not compared with further sources",
-                    "transfer/TableFetch.java",
+                    "maintenance/streaming/TableFetch.java",
                     "sources.remove(source);",
                     "sources.clear();");
     public static final InjectedBug SOURCE_DOES_NOT_FLUSH =
             new InjectedBug(
                     "a source streams without its memtable",
-                    "transfer/SSTableSender.java",
+                    "maintenance/streaming/SSTableSender.java",
                     "BlockingWaiter.failureOf(table.flush())",
                     "null");
     public static final InjectedBug MISSING_RANGES_FORGOTTEN =
@@ -87,7 +87,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
     public static final InjectedBug HEALED_FROM_ONE_REPLICA =
             new InjectedBug(
                     "a corrupt range is fetched from one replica only",
-                    "healing/ReplicaRefetch.java",
+                    "maintenance/healing/ReplicaRefetch.java",
                     "return sources;",
                     "return sources.subList(0, 1);");
 
@@ -158,7 +158,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "half of the replicas are a quorum",
-                                "placement/ReplicaCounts.java",
+                                "cluster/placement/ReplicaCounts.java",
                                 "case QUORUM, SERIAL -> total / 2 + 1;",
                                 "case QUORUM, SERIAL -> total / 2;")),
                 new SeededBug(
@@ -166,7 +166,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "an acknowledgement counts twice",
-                                "coordinator/write/WriteRound.java",
+                                "replication/write/WriteRound.java",
                                 "taken++;",
                                 "taken += 2;")),
                 new SeededBug(
@@ -174,7 +174,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a short read is not continued",
-                                "coordinator/read/ReplicaReadMerger.java",
+                                "replication/read/ReplicaReadMerger.java",
                                 "byte[] rest = answers.get(i).rest(section);",
                                 "byte[] rest = null;")),
                 new SeededBug(
@@ -182,7 +182,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a response cut at the limit is marked complete",
-                                "replica/protocol/ReadResponseWriter.java",
+                                "replication/replica/protocol/ReadResponseWriter.java",
                                 "if (isWhole) {",
                                 "if (isWhole || rows >= rowsMax) {")),
                 new SeededBug(
@@ -190,7 +190,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.DIFFERENCES,
                         new InjectedBug(
                                 "the merge passes the end of a short read",
-                                "coordinator/read/ReplicaReadMerger.java",
+                                "replication/read/ReplicaReadMerger.java",
                                 "return range.reversed ? order >= 0 : order < 0;",
                                 "return range.reversed ? order >= 0 : order <= 0;")),
                 new SeededBug(
@@ -198,7 +198,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a read repair goes to the wrong replica",
-                                "coordinator/read/ReplicaDiff.java",
+                                "replication/read/ReplicaDiff.java",
                                 "new Side(result.from().get(i),",
                                 "new Side(result.from().getFirst(),")),
                 new SeededBug(
@@ -206,7 +206,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a read repair omits range tombstones",
-                                "coordinator/read/ReplicaDiff.java",
+                                "replication/read/ReplicaDiff.java",
                                 "if (!known.found.contains(deletion)) {",
                                 "if (known.found.size() > all.found.size()) {")),
                 new SeededBug(
@@ -214,7 +214,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.DIFFERENCES,
                         new InjectedBug(
                                 "a read does not wait for its read repair",
-                                "coordinator/read/BlockingReadRepair.java",
+                                "replication/read/BlockingReadRepair.java",
                                 "awaitShares();\n        if (stored() < required) {",
                                 "if (required < 0) {")),
                 new SeededBug(
@@ -222,7 +222,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "some failed writes leave no hint",
-                                "coordinator/write/WriteRound.java",
+                                "replication/write/WriteRound.java",
                                 "needsHint(node, failure)\n                        && calls.keep(",
                                 "needsHint(node, failure) && failure != null\n                        && calls.keep(")));
     }
@@ -234,7 +234,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a promise is not stored",
-                                "paxos/PaxosAcceptor.java",
+                                "replication/paxos/PaxosAcceptor.java",
                                 "if (!answer.isGranted()) {",
                                 "if (!answer.isGranted() || question.proposal() == null) {")),
                 new SeededBug(
@@ -262,7 +262,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a counter update that timed out is sent again",
-                                "counter/ReplicatedCounterWrites.java",
+                                "replication/counter/ReplicatedCounterWrites.java",
                                 "ReplicaFailedException said = ReplicaFailedException.of(failure);",
                                 """
                                 ReplicaFailedException said = ReplicaFailedException.of(failure);
@@ -276,7 +276,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a counter lock is released before the write",
-                                "counter/CounterLeader.java",
+                                "replication/counter/CounterLeader.java",
                                 "if (isDone) {\n                turn.end();",
                                 "if (turn != null) {\n                turn.end();")),
                 new SeededBug(
@@ -284,7 +284,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "batchlog entries on disk are not replayed",
-                                "batchlog/Batchlog.java",
+                                "replication/batchlog/Batchlog.java",
                                 "open.putIfAbsent(\n",
                                 "open.getOrDefault(\n")),
                 new SeededBug(
@@ -292,7 +292,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a due batchlog entry does not start a replay",
-                                "batchlog/Batchlog.java",
+                                "replication/batchlog/Batchlog.java",
                                 "&& (scanNanos - now <= 0 || hasDue(now))",
                                 "&& scanNanos - now <= 0")),
                 new SeededBug(
@@ -300,7 +300,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a failed batchlog deletion is not retried",
-                                "batchlog/Batchlog.java",
+                                "replication/batchlog/Batchlog.java",
                                 "end = new Forgetting(callback);",
                                 "end = callback;")),
                 new SeededBug(
@@ -308,7 +308,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.ALL,
                         new InjectedBug(
                                 "a counter is replicated before the leader stores it",
-                                "coordinator/write/WriteRound.java",
+                                "replication/write/WriteRound.java",
                                 "} else if (type == WriteType.COUNTER) {",
                                 "} else if (type == WriteType.CAS) {")));
     }
@@ -320,7 +320,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.MOVES,
                         new InjectedBug(
                                 "a write does not wait for pending replicas",
-                                "placement/ReplicaLayout.java",
+                                "cluster/placement/ReplicaLayout.java",
                                 "return required + replicas.pending(level);",
                                 "return required;")),
                 new SeededBug(
@@ -336,7 +336,7 @@ public record InjectedBug(String name, String file, String right, String wrong) 
                         ScenarioKind.MOVES,
                         new InjectedBug(
                                 "decommission does not hand over hints and batchlog",
-                                "coordinator/DecommissionHandover.java",
+                                "replication/DecommissionHandover.java",
                                 "batchlog.leave();\n        hints.leave();\n        look();",
                                 "boolean _ = end.complete(null);")));
     }

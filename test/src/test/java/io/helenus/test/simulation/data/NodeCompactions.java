@@ -1,6 +1,7 @@
 package io.helenus.test.simulation.data;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.placement.OwnedRanges;
 import io.helenus.engine.compaction.CompactionEnvironment;
 import io.helenus.engine.compaction.CompactionListener;
 import io.helenus.engine.compaction.CompactionManager;
@@ -10,7 +11,6 @@ import io.helenus.engine.compaction.Compactions.Task;
 import io.helenus.engine.compaction.OwnedTokens;
 import io.helenus.engine.compaction.StrategyOptions;
 import io.helenus.engine.compaction.TableCompaction;
-import io.helenus.engine.placement.OwnedRanges;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.StorageEngine;

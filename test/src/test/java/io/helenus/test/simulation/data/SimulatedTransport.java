@@ -1,8 +1,8 @@
 package io.helenus.test.simulation.data;
 
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.MessageTransport;
-import io.helenus.engine.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessageTransport;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

@@ -73,7 +73,7 @@ public final class TopologySimulationTest {
                         "layout == null || layout.isStillOf(state)"),
                 new InjectedBug(
                         "a replacement is no pending replica",
-                        "placement/ClusterReplicas.java",
+                        "cluster/placement/ClusterReplicas.java",
                         "members.add(replace.member());",
                         ""));
     }

@@ -3,9 +3,9 @@ package io.helenus.test.simulation.data;
 import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Message.Kind;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Message.Kind;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.Simulation;
 import org.jspecify.annotations.Nullable;
 

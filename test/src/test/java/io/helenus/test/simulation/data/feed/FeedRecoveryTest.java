@@ -7,9 +7,9 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Verb;
 import io.helenus.test.simulation.data.Answer;
 import io.helenus.test.simulation.data.BugInjector;
 import io.helenus.test.simulation.data.DataNode;
@@ -53,28 +53,28 @@ public final class FeedRecoveryTest {
                         WriteBehindTheHorizon.class,
                         new InjectedBug(
                                 "a replica acknowledges a write behind its fence",
-                                "horizon/ReplicaFence.java",
+                                "replication/changefeed/horizon/ReplicaFence.java",
                                 "clock.isClosed(time)",
                                 "clock.isClosed(Long.MAX_VALUE)")),
                 new Case(
                         ClocksAfterRestart.class,
                         new InjectedBug(
                                 "a restart forgets the clock and the fence",
-                                "horizon/HorizonReplica.java",
+                                "replication/changefeed/horizon/HorizonReplica.java",
                                 "clock.close(limit.load());",
                                 "limit.load();")),
                 new Case(
                         HoldsAfterPowerLoss.class,
                         new InjectedBug(
                                 "a restart forgets the holds",
-                                "horizon/HorizonReplica.java",
+                                "replication/changefeed/horizon/HorizonReplica.java",
                                 "holds.load();",
                                 ";")),
                 new Case(
                         ClockOfNewReplica.class,
                         new InjectedBug(
                                 "a new replica does not inherit the clock",
-                                "transfer/RangeFetch.java",
+                                "maintenance/streaming/RangeFetch.java",
                                 "copyFeedState(feedSources(parts))",
                                 "copyFeedState(Set.of())")));
     }

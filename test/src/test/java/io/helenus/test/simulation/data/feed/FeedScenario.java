@@ -7,7 +7,7 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.horizon.ChangeOrder;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.Clients;
 import io.helenus.test.simulation.data.DataCluster;

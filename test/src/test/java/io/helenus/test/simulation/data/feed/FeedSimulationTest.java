@@ -23,31 +23,31 @@ final class FeedSimulationTest {
                 ScenarioBug.of(
                         1,
                         "a coordinator does not read the replicas' clocks",
-                        "horizon/StampedWrites.java",
+                        "replication/changefeed/horizon/StampedWrites.java",
                         "quorums.areMetByThisNode()",
                         "quorums != null"),
                 ScenarioBug.of(
                         1,
                         "a replica's clock ignores the changes that it stores",
-                        "horizon/ReplicaFence.java",
+                        "replication/changefeed/horizon/ReplicaFence.java",
                         "clock.observe(time);",
                         "clock.observe(0);"),
                 ScenarioBug.of(
                         3,
                         "the horizon passes a hold",
-                        "horizon/Holds.java",
+                        "replication/changefeed/horizon/Holds.java",
                         "Math.min(allowed, each.entry.floor())",
                         "Math.min(allowed, until)"),
                 ScenarioBug.of(
                         16,
                         "an overdue hold is dropped without finishing its LWT",
-                        "paxos/LwtHolds.java",
+                        "replication/paxos/LwtHolds.java",
                         "table != null && !table.replicas().areHereOnly()",
                         "table != null && table.replicas().areHereOnly()"),
                 ScenarioBug.of(
                         11,
                         "an overdue hold is dropped without finishing its transaction",
-                        "transaction/AttemptChanges.java",
+                        "replication/transaction/AttemptChanges.java",
                         "instanceof Lock held)",
                         "instanceof Lock held && subject.length == 0)"));
     }

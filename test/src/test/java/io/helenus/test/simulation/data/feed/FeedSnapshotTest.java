@@ -5,9 +5,9 @@ import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Verb;
 import io.helenus.test.simulation.data.Answer;
 import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Operator;

@@ -8,12 +8,12 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import static io.helenus.test.simulation.data.Operator.Script.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.messaging.MessagingVersion;
-import io.helenus.engine.repair.service.RepairProgress;
-import io.helenus.engine.repair.service.RepairProgress.State;
-import io.helenus.engine.repair.service.RepairRequest;
-import io.helenus.engine.repair.service.RepairSettings;
-import io.helenus.engine.repair.service.TableRepairStatus;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.maintenance.repair.RepairProgress;
+import io.helenus.engine.maintenance.repair.RepairProgress.State;
+import io.helenus.engine.maintenance.repair.RepairRequest;
+import io.helenus.engine.maintenance.repair.RepairSettings;
+import io.helenus.engine.maintenance.repair.TableRepairStatus;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Operator.Script;

@@ -6,9 +6,9 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import static io.helenus.test.simulation.data.Operator.Script.process;
 
 import io.helenus.commitlog.SyncMode;
-import io.helenus.engine.repair.service.RepairProgress;
-import io.helenus.engine.repair.service.RepairSettings;
-import io.helenus.engine.repair.service.TableRepairStatus;
+import io.helenus.engine.maintenance.repair.RepairProgress;
+import io.helenus.engine.maintenance.repair.RepairSettings;
+import io.helenus.engine.maintenance.repair.TableRepairStatus;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.test.simulation.Simulation;

@@ -35,25 +35,25 @@ final class RepairSimulationTest {
                 ScenarioBug.of(
                         8,
                         "a read does not ask for old tombstones",
-                        "coordinator/read/ReplicaReadMerger.java",
+                        "replication/read/ReplicaReadMerger.java",
                         "!result.question().grace().isEndless()",
                         "false"),
                 ScenarioBug.of(
                         2,
                         "repair does not copy old tombstones",
-                        "repair/RowExchange.java",
+                        "replication/sync/RowExchange.java",
                         "GracePeriod.ENDLESS",
                         "new GracePeriod(calls.nowSeconds(), 6)"),
                 ScenarioBug.of(
                         1,
                         "hashes ignore values",
-                        "repair/merkle/PageScanner.java",
+                        "maintenance/repair/merkle/PageScanner.java",
                         "hasher.ofValue(hash, value, offset, length)",
                         "hash"),
                 ScenarioBug.of(
                         2,
                         "the descent skips the last child",
-                        "repair/merkle/TreeDescent.java",
+                        "maintenance/repair/merkle/TreeDescent.java",
                         "for (int i = 0; i < RowTree.FANOUT; i++) {",
                         "for (int i = 0; i < RowTree.FANOUT - 1; i++) {"),
                 ScenarioBug.of(
@@ -65,7 +65,7 @@ final class RepairSimulationTest {
                 ScenarioBug.of(
                         1,
                         "missed writes cause no repair",
-                        "repair/service/AutoRepair.java",
+                        "maintenance/repair/AutoRepair.java",
                         "hasMissedWrites = true;",
                         "hasMissedWrites = false;"),
                 ScenarioBug.of(

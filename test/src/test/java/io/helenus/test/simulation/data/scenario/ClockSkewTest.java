@@ -6,9 +6,9 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.test.simulation.data.CounterClients;
 import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Operator;

@@ -13,8 +13,8 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Relocation;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.messaging.MessagingVersion;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.Answer;
@@ -172,12 +172,12 @@ final class LostPowerTest {
     static Stream<Arguments> missingFsyncs() {
         String fsync = "session.makeDurable();";
         return Stream.of(
-                Arguments.of(bug("streaming", "transfer/RangeFetch.java", fsync, ";"), 21),
-                Arguments.of(bug("relocation", "repair/AntiEntropyRepair.java", fsync, ";"), 23),
+                Arguments.of(bug("streaming", "maintenance/streaming/RangeFetch.java", fsync, ";"), 21),
+                Arguments.of(bug("relocation", "replication/sync/AntiEntropyRepair.java", fsync, ";"), 23),
                 Arguments.of(
                         bug(
                                 "hint handover",
-                                "coordinator/DecommissionHandover.java",
+                                "replication/DecommissionHandover.java",
                                 "    makeDurable();",
                                 "boolean _ = end.complete(null);"),
                         9));

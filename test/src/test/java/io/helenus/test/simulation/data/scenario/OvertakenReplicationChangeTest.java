@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.cluster.InvalidTransformationException;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.BatchClients;
 import io.helenus.test.simulation.data.DataCluster;

@@ -10,10 +10,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.MessagingVersion;
-import io.helenus.engine.messaging.Verb;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.DataCluster;
 import io.helenus.test.simulation.data.DataNode;

@@ -8,9 +8,9 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.commitlog.SyncMode;
+import io.helenus.engine.cluster.messaging.Route;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.messaging.Route;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.Answer;
 import io.helenus.test.simulation.data.DataCluster;

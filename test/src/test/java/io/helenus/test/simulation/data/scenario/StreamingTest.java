@@ -10,10 +10,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.commitlog.SyncMode;
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.MessagingVersion;
-import io.helenus.engine.messaging.Verb;
-import io.helenus.engine.repair.service.RepairSettings;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.maintenance.repair.RepairSettings;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.BatchClients;

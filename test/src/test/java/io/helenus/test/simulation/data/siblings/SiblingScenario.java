@@ -3,7 +3,7 @@ package io.helenus.test.simulation.data.siblings;
 import static io.helenus.test.simulation.Simulation.SECOND;
 
 import io.helenus.commitlog.SyncMode;
-import io.helenus.engine.repair.service.RepairSettings;
+import io.helenus.engine.maintenance.repair.RepairSettings;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.DataCluster;

@@ -24,7 +24,7 @@ final class SiblingSimulationTest {
                 ScenarioBug.of(
                         1,
                         "a context covers the versions in its gaps",
-                        "siblings/CausalContext.java",
+                        "replication/siblings/CausalContext.java",
                         "dot.previous(), dot.counter(), LIVE",
                         "0, dot.counter(), LIVE"),
                 ScenarioBug.of(
@@ -42,13 +42,13 @@ final class SiblingSimulationTest {
                 ScenarioBug.of(
                         1,
                         "all nodes use one actor",
-                        "siblings/write/Actors.java",
+                        "replication/siblings/write/Actors.java",
                         "id = random.nextLong();",
                         "id = 7;"),
                 ScenarioBug.of(
                         1,
                         "the leader overlooks its own live versions",
-                        "siblings/write/SiblingLeader.java",
+                        "replication/siblings/write/SiblingLeader.java",
                         "dot.actor() == actor.id ?",
                         "dot.actor() == 0 ?"));
     }

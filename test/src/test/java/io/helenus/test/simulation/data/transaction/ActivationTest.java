@@ -9,11 +9,11 @@ import static io.helenus.test.simulation.Simulation.SECOND;
 import static io.helenus.test.simulation.data.Operator.Script.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.replication.transaction.TransactionStatistics;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.engine.schema.options.TransactionalMode;
-import io.helenus.engine.transaction.TransactionStatistics;
-import io.helenus.engine.transaction.TransactionStatistics.Event;
 import io.helenus.test.simulation.data.DataCluster;
 import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Operator;

@@ -6,9 +6,9 @@ import static io.helenus.test.simulation.data.Operator.Script.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.engine.messaging.Verb;
-import io.helenus.engine.transaction.TransactionStatistics;
-import io.helenus.engine.transaction.TransactionStatistics.Event;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.replication.transaction.TransactionStatistics;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.test.simulation.data.BugInjector;
 import io.helenus.test.simulation.data.DataCluster;
 import io.helenus.test.simulation.data.DataNode;
@@ -43,7 +43,7 @@ final class RangeMovementTest {
         InjectedBug bug =
                 new InjectedBug(
                         "registers are not streamed",
-                        "repair/PaxosStateFilter.java",
+                        "replication/sync/PaxosStateFilter.java",
                         "return selected.isEmpty() ? null : selected.finish();",
                         "return null;");
 

@@ -3,8 +3,8 @@ package io.helenus.test.simulation.data.transaction;
 import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.Simulation;
 import io.helenus.test.simulation.data.DataCluster;
 import io.helenus.test.simulation.data.DataNode;

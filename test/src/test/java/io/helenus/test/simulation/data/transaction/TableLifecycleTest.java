@@ -5,8 +5,8 @@ import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.messaging.Message;
-import io.helenus.engine.messaging.Verb;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.test.simulation.data.DataCluster;
 import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Operator;

@@ -27,43 +27,43 @@ final class TransactionSimulationTest {
                 ScenarioBug.of(
                         10,
                         "a read ignores locks",
-                        "transaction/OptimisticRead.java",
+                        "replication/transaction/OptimisticRead.java",
                         " || state.isLocked()",
                         ""),
                 ScenarioBug.of(
                         3,
                         "the commit ignores the fence",
-                        "transaction/Attempt.java",
+                        "replication/transaction/Attempt.java",
                         "state.fence() >= id.number()",
                         "false"),
                 ScenarioBug.of(
                         1,
                         "the commit overwrites a lock on its home",
-                        "transaction/Attempt.java",
+                        "replication/transaction/Attempt.java",
                         "isRepeated(home, state) || state.holder() != null",
                         "isRepeated(home, state)"),
                 ScenarioBug.of(
                         5,
                         "a commit in doubt is evaluated again",
-                        "transaction/Attempt.java",
+                        "replication/transaction/Attempt.java",
                         "state.hasCommitted(id)",
                         "false"),
                 ScenarioBug.of(
                         13,
                         "a request token is not recognised",
-                        "transaction/Attempt.java",
+                        "replication/transaction/Attempt.java",
                         "receipt == null",
                         "receipt == null || receipt != null"),
                 ScenarioBug.of(
                         1,
                         "recovery unlocks a committed transaction",
-                        "transaction/Completion.java",
+                        "replication/transaction/Completion.java",
                         "finish(home, record);",
                         "record = null;"),
                 ScenarioBug.of(
                         13,
                         "recovery removes the record without applying it",
-                        "transaction/Completion.java",
+                        "replication/transaction/Completion.java",
                         "apply(record, true);",
                         ""));
     }

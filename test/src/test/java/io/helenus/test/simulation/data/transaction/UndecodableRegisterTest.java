@@ -6,8 +6,8 @@ import static io.helenus.test.simulation.Simulation.MILLI;
 import static io.helenus.test.simulation.Simulation.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.transaction.TransactionStatistics;
-import io.helenus.engine.transaction.TransactionStatistics.Event;
+import io.helenus.engine.replication.transaction.TransactionStatistics;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
 import io.helenus.test.simulation.data.DataCluster;
 import io.helenus.test.simulation.data.DataNode;
 import io.helenus.test.simulation.data.Operator;

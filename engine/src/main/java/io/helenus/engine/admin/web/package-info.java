@@ -1,6 +1,0 @@
-/// What the admin server needs to serve a web application to browsers: the interface that it calls, and the header
-/// checks that keep other sites out. [io.helenus.engine.console] is the application. Stateless; any thread.
-@NullMarked
-package io.helenus.engine.admin.web;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-package io.helenus.engine.background;
-
-/// Runs actions after a delay: a scheduled executor in a real node, virtual time in a simulation.
-@FunctionalInterface
-public interface Scheduler {
-    /// @param delayNanos from now; 0 or less is as soon as possible, but never within this call
-    void after(long delayNanos, Runnable action);
-}

@@ -1,0 +1,172 @@
+package io.helenus.engine.backup.archive;
+
+import io.helenus.engine.backup.archive.format.ArchiveEvent.PendingFile;
+import io.helenus.engine.backup.archive.format.Catalog;
+import io.helenus.engine.backup.archive.format.Envelope;
+import io.helenus.engine.cluster.ClusterInput;
+import io.helenus.engine.cluster.ClusterOutput;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.sstable.file.BlockFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// The archive's files in the data directory; the package documents them. One thread at a time.
+public final class ArchiveDirectory {
+    public static final String NAME = "archive";
+
+    private static final String CATALOG = "catalog";
+    private static final String PROGRESS = "progress";
+    private static final String PENDING = "pending";
+    private static final int TEXT_BYTES_MAX = 0xffff;
+
+    record Saved(String location, Catalog catalog, Progress progress) {}
+
+    private final StorageFiles files;
+    private final Path directory;
+
+    ArchiveDirectory(StorageFiles files, Path directory) {
+        this.files = files;
+        this.directory = directory;
+    }
+
+    /// For a node that starts without the archive: its timeline cannot be continued afterwards.
+    public static void discard(StorageFiles files, Path directory) throws IOException {
+        if (files.exists(directory.resolve(CATALOG))) {
+            ArchiveDirectory stale = new ArchiveDirectory(files, directory);
+            stale.invalidate();
+            stale.unlinkAllBut(Set.of());
+            files.delete(directory.resolve(CATALOG));
+        }
+    }
+
+    /// Where the SSTables wait for their upload.
+    public static Path links(Path directory) {
+        return directory.resolve(PENDING);
+    }
+
+    /// The location to which the node has uploaded its timeline; empty if it has not, or if that is unknown.
+    public static Optional<String> lastLocation(StorageFiles files, Path directory) {
+        try {
+            return Optional.ofNullable(new ArchiveDirectory(files, directory).load())
+                    .filter(saved -> saved.progress().hasUploaded())
+                    .map(Saved::location);
+        } catch (IOException | RuntimeException _) {
+            return Optional.empty(); // the recorder reports it
+        }
+    }
+
+    /// Null if there is no timeline.
+    @Nullable Saved load() throws IOException {
+        if (!files.exists(directory.resolve(PROGRESS))) {
+            return null;
+        }
+        Catalog catalog = read(CATALOG, Catalog::decode);
+        return read(
+                PROGRESS,
+                bytes -> {
+                    ClusterInput in = new ClusterInput(ByteBuffer.wrap(bytes));
+                    if (!in.uuid("a timeline").equals(catalog.timeline().id())) {
+                        throw in.wrong("belongs to another timeline than the catalog");
+                    }
+                    return new Saved(
+                            in.text("a location", TEXT_BYTES_MAX),
+                            catalog,
+                            new Progress(
+                                    in.i64("a position"),
+                                    in.i64("a position"),
+                                    in.i64("a time"),
+                                    in.i64("a time")));
+                });
+    }
+
+    void save(Catalog catalog) throws IOException {
+        replace(CATALOG, catalog.toEnvelope());
+    }
+
+    void save(UUID timeline, String location, Progress progress) throws IOException {
+        replace(
+                PROGRESS,
+                Envelope.wrap(
+                        new ClusterOutput()
+                                .uuid(timeline)
+                                .text(location)
+                                .i64(progress.position())
+                                .i64(progress.logEnd())
+                                .i64(progress.arrival())
+                                .i64(progress.through())
+                                .toBytes()));
+    }
+
+    /// Makes the next start begin a new timeline, unless progress is saved before.
+    void invalidate() throws IOException {
+        files.delete(directory.resolve(PROGRESS));
+        files.forceDirectory(directory);
+    }
+
+    private <T> T read(String name, Function<byte[], T> decoder) throws IOException {
+        Path path = directory.resolve(name);
+        try (BlockFile file = files.open(path)) {
+            ByteBuffer all = ByteBuffer.allocate(Math.toIntExact(file.size()));
+            while (all.hasRemaining() && file.read(all, all.position()) >= 0) {
+                // read on
+            }
+            return Envelope.unwrap(all.array(), path.toString(), decoder);
+        }
+    }
+
+    private void replace(String name, ByteBuffer envelope) throws IOException {
+        files.createDirectories(directory);
+        files.replace(directory.resolve(name), envelope);
+    }
+
+    /// Keeps SSTables until their upload, through compactions and restarts.
+    List<PendingFile> link(UUID fileSet, Collection<SSTable> sstables) throws IOException {
+        if (sstables.isEmpty()) {
+            return List.of();
+        }
+        files.createDirectories(folder(fileSet));
+        List<PendingFile> linked = new ArrayList<>();
+        for (SSTable sstable : sstables) {
+            PendingFile file =
+                    new PendingFile(
+                            sstable.generation(),
+                            sstable.file().bytes(),
+                            sstable.file().checksum());
+            files.link(sstable.path(), path(fileSet, file));
+            linked.add(file);
+        }
+        files.forceDirectory(folder(fileSet));
+        return linked;
+    }
+
+    Path path(UUID fileSet, PendingFile file) {
+        return folder(fileSet).resolve(file.generation() + ".sst");
+    }
+
+    private Path folder(UUID fileSet) {
+        return directory.resolve(PENDING).resolve(fileSet.toString());
+    }
+
+    void unlinkAllBut(Set<UUID> fileSets) throws IOException {
+        Set<Path> kept = fileSets.stream().map(this::folder).collect(Collectors.toSet());
+        for (Path folder : files.list(directory.resolve(PENDING))) {
+            if (!kept.contains(folder)) {
+                for (Path link : files.list(folder)) {
+                    files.delete(link);
+                }
+                files.delete(folder);
+            }
+        }
+    }
+}

@@ -1,0 +1,145 @@
+package io.helenus.engine.backup.archive;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Makes all live nodes archive up to the present, so that it can be restored. Any thread; does not block.
+public final class ClusterArchiveSync {
+    private static final long TIMEOUT_NANOS = Verb.ARCHIVE_NOW.lifeNanos();
+    private static final int UPLOAD_FAILED = 256; // the first failure code that a verb may define
+
+    private record Peers(Messenger messenger, Predicate<Endpoint> isUp) {}
+
+    private final Archiver archiver;
+    private final ClusterMetadata cluster;
+    private final Timer timer;
+    private volatile @Nullable Peers peers;
+
+    public ClusterArchiveSync(Archiver archiver, ClusterMetadata cluster, Timer timer) {
+        this.archiver = archiver;
+        this.cluster = cluster;
+        this.timer = timer;
+    }
+
+    /// Before the messenger is started.
+    public void connect(Messenger messenger, Predicate<Endpoint> isUp) {
+        messenger.register(
+                Verb.ARCHIVE_NOW,
+                (from, request) -> {
+                    Instant moment = Instant.ofEpochMilli(request.payload().duplicate().getLong());
+                    Callbacks.whenComplete(
+                            archiver.archiveNow(moment),
+                            (_, failure) -> {
+                                if (failure == null) {
+                                    messenger.respond(from, request, ByteBuffer.allocate(0));
+                                } else {
+                                    messenger.fail(from, request, UPLOAD_FAILED, reason(failure));
+                                }
+                            });
+                });
+        peers = new Peers(messenger, isUp);
+    }
+
+    /// Never fails, and completes within 30 seconds.
+    ///
+    /// @param moment the present, by this node's clock
+    /// @return a warning for each node that has not archived up to it
+    public CompletionStage<List<String>> archiveNow(Instant moment) {
+        CompletionStage<List<String>> warnings = CompletableFuture.completedFuture(List.of());
+        for (ClusterNode node : cluster.state().nodes().values()) {
+            CompletableFuture<Optional<String>> problem =
+                    node.hostId().equals(cluster.hostId())
+                            ? archiveLocally(moment)
+                            : request(node.endpoint(), moment);
+            warnings =
+                    warnings.thenCombine(
+                            problem,
+                            (earlier, reason) ->
+                                    Stream.concat(
+                                                    earlier.stream(),
+                                                    reason
+                                                            .map(text ->
+                                                                    "Node %s has not archived up to now: %s"
+                                                                            .formatted(
+                                                                                    node.endpoint(),
+                                                                                    text))
+                                                            .stream())
+                                            .toList());
+        }
+        return warnings;
+    }
+
+    private CompletableFuture<Optional<String>> archiveLocally(Instant moment) {
+        CompletableFuture<Optional<String>> problem = new CompletableFuture<>();
+        Callbacks.whenComplete(
+                archiver.archiveNow(moment),
+                (_, failure) ->
+                        problem.complete(
+                                Optional.ofNullable(failure).map(ClusterArchiveSync::reason)));
+        timer.after(
+                TIMEOUT_NANOS,
+                () ->
+                        problem.complete(
+                                Optional.of(
+                                        "its uploads take more than %d seconds"
+                                                .formatted(
+                                                        TimeUnit.NANOSECONDS.toSeconds(
+                                                                TIMEOUT_NANOS)))));
+        return problem;
+    }
+
+    private CompletableFuture<Optional<String>> request(Endpoint node, Instant moment) {
+        Peers known = peers;
+        if (known == null || !known.isUp().test(node)) {
+            return CompletableFuture.completedFuture(Optional.of("it is down"));
+        }
+        if (known.messenger().versionOf(node) < MessagingVersion.V5) {
+            return CompletableFuture.completedFuture(Optional.of("it runs an earlier release"));
+        }
+        CompletableFuture<Optional<String>> problem = new CompletableFuture<>();
+        known.messenger()
+                .request(
+                        node,
+                        Verb.ARCHIVE_NOW,
+                        MessagingVersion.V5,
+                        ByteBuffer.allocate(Long.BYTES).putLong(0, moment.toEpochMilli()),
+                        TIMEOUT_NANOS,
+                        new ResponseHandler() {
+                            @Override
+                            public void onResponse(Endpoint from, Message response) {
+                                problem.complete(Optional.empty());
+                            }
+
+                            @Override
+                            public void onFailure(Endpoint from, RequestFailure failure) {
+                                problem.complete(Optional.of(failure.text()));
+                            }
+                        });
+        return problem;
+    }
+
+    private static String reason(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
+        return String.valueOf((cause == null ? failure : cause).getMessage());
+    }
+}

@@ -1,0 +1,128 @@
+package io.helenus.engine.backup.archive;
+
+import io.helenus.engine.backup.archive.format.ArchiveEvent;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.ClusterPart;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Definition;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.KeyspaceDrop;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Members;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.Ranges;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.TableDrop;
+import io.helenus.engine.backup.archive.format.ArchiveEvent.TableGap;
+import io.helenus.engine.backup.archive.format.Catalog;
+import io.helenus.engine.backup.archive.format.ClusterDefinitions;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/// Computes the events that bring a catalog up to date with the cluster's schema and topology. Used once.
+final class MetadataEvents {
+    private final UUID host;
+    private final ClusterState state;
+    private final long time;
+    private final List<ArchiveEvent> added = new ArrayList<>();
+
+    // What the catalog has last recorded. What the state still has is removed; the rest has been
+    // dropped.
+    private final Map<UUID, Definition> tables = new LinkedHashMap<>();
+    private final Map<String, RangeSet> keyspaces = new LinkedHashMap<>();
+    private final Map<ClusterDefinitions.Key, ByteBuffer> parts = new LinkedHashMap<>();
+    private List<UUID> members = List.of();
+
+    private MetadataEvents(Catalog catalog, ClusterState state, long time) {
+        host = catalog.timeline().host();
+        this.state = state;
+        this.time = time;
+        for (ArchiveEvent event : catalog.events()) {
+            switch (event) {
+                case Definition definition -> tables.put(definition.table(), definition);
+                case TableDrop drop -> tables.remove(drop.table());
+                case Ranges ranges -> keyspaces.put(ranges.keyspace(), ranges.ranges());
+                case KeyspaceDrop drop -> keyspaces.remove(drop.keyspace());
+                case Members known -> members = known.hosts();
+                case ClusterPart part when part.isDrop() -> parts.remove(part.key());
+                case ClusterPart part -> parts.put(part.key(), part.content());
+                default -> {}
+            }
+        }
+    }
+
+    static List<ArchiveEvent> between(Catalog catalog, ClusterState state, long time) {
+        return new MetadataEvents(catalog, state, time).compute();
+    }
+
+    private List<ArchiveEvent> compute() {
+        List<UUID> hosts = List.copyOf(state.nodes().keySet());
+        if (!hosts.equals(members)) {
+            added.add(new Members(time, state.epoch(), hosts));
+        }
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            if (!SchemaNames.isSystem(keyspace.name())) {
+                compareRanges(keyspace);
+                for (TableSchema table : keyspace.tables().values()) {
+                    if (!table.isView()) {
+                        compareTable(keyspace, table);
+                    }
+                }
+            }
+        }
+        tables.keySet().forEach(id -> added.add(new TableDrop(time, id, state.epoch())));
+        keyspaces.keySet().forEach(name -> added.add(new KeyspaceDrop(time, name)));
+        // Below that level, a node of an earlier release may have to read this catalog.
+        if (state.featureLevel() >= FeatureLevel.SIX) {
+            compareParts();
+        }
+        return added;
+    }
+
+    private void compareParts() {
+        ClusterDefinitions.of(state)
+                .split()
+                .forEach((key, content) -> {
+                    if (!content.equals(parts.remove(key))) {
+                        added.add(new ClusterPart(time, state.epoch(), key, content));
+                    }
+                });
+        parts.keySet()
+                .forEach(key ->
+                        added.add(
+                                new ClusterPart(time, state.epoch(), key, ByteBuffer.allocate(0))));
+    }
+
+    /// A node that hands a range over stays complete while it still gets the writes. Counting that time makes the old
+    /// and the new replica overlap, although they learn of the change at different times.
+    private void compareRanges(KeyspaceSchema keyspace) {
+        RangeSet before = keyspaces.remove(keyspace.name());
+        RangeSet owned = RangeSet.EMPTY;
+        if (state.node(host) != null) {
+            owned = new RangeSet(OwnedRanges.natural(state, keyspace, host));
+            if (before != null && !before.equals(owned)) {
+                RangeSet written = new RangeSet(OwnedRanges.of(state, keyspace, host));
+                owned = owned.plus(before.intersect(written));
+            }
+        }
+        if (!owned.equals(before)) {
+            added.add(new Ranges(time, keyspace.name(), owned));
+        }
+    }
+
+    private void compareTable(KeyspaceSchema keyspace, TableSchema table) {
+        Definition before = tables.remove(table.id());
+        Definition now = Definition.of(time, state.epoch(), keyspace, table);
+        if (before == null || !before.schema().equals(now.schema())) {
+            added.add(now);
+        }
+        if (before != null && before.logged() && !now.logged()) {
+            added.add(new TableGap(time, table.id(), "durable_writes was false"));
+        }
+    }
+}

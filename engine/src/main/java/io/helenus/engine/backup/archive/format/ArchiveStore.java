@@ -1,0 +1,220 @@
+package io.helenus.engine.backup.archive.format;
+
+import io.helenus.engine.storage.encryption.EncryptedBytes;
+import io.helenus.engine.storage.objectstore.ObjectInfo;
+import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
+import io.helenus.engine.storage.objectstore.ObjectStore;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes the objects below `archive/`. Any thread; every method blocks.
+public final class ArchiveStore {
+    static final String HEAD = "head";
+    private static final String CATALOG = "catalog";
+    private static final String PROBE = "probe";
+    private static final String LOG = "log/";
+    private static final String STARTS = "starts/";
+    private static final Pattern POSITION = Pattern.compile("[0-7][0-9a-f]{15}");
+    private static final Pattern CHUNK = Pattern.compile("([0-7][0-9a-f]{15})-([0-9]{1,18})");
+    private static final Pattern ID =
+            Pattern.compile("[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}");
+
+    /// A log chunk in a listing.
+    public record StoredChunk(LogChunk.Name name, long bytes) {}
+
+    private final ObjectStore store;
+    private final EncryptedBytes encryption;
+    private final ArchiveKeys keys;
+
+    /// The last timeline in which this process has recorded its start.
+    private volatile @Nullable TimelineId started;
+
+    public ArchiveStore(ObjectStore store, EncryptedBytes encryption) {
+        this.store = store;
+        this.encryption = encryption;
+        keys = new ArchiveKeys(this, store);
+    }
+
+    public EncryptedBytes encryption() {
+        return encryption;
+    }
+
+    public ArchiveKeys keys() {
+        return keys;
+    }
+
+    /// What this process can decrypt of a timeline now, with the help of other nodes.
+    public ReadableCatalog readable(Head head, Catalog catalog) throws IOException {
+        return ReadableCatalog.of(keys, head, catalog, encryption.keys()::canRead);
+    }
+
+    /// Whether an object is a log chunk, or only marks a position among the chunks.
+    public static boolean isLogObject(TimelineId timeline, String key) {
+        return key.startsWith(timeline.prefix() + LOG)
+                || key.startsWith(timeline.prefix() + STARTS);
+    }
+
+    /// The positions at which the key of the log chunks may change, ascending.
+    List<Long> starts(TimelineId timeline) throws IOException {
+        String folder = timeline.prefix() + STARTS;
+        return store.list(folder).stream()
+                .map(object -> object.key().substring(folder.length()))
+                .filter(POSITION.asMatchPredicate())
+                .map(name -> Long.parseLong(name, 16))
+                .toList();
+    }
+
+    private void recordStart(TimelineId timeline, long position) throws IOException {
+        if (!timeline.equals(started) && !encryption.keys().all().isEmpty()) {
+            String key = timeline.prefix() + STARTS + "%016x".formatted(position);
+            int _ = put(key, Envelope.wrap(new byte[0]));
+            started = timeline;
+        }
+    }
+
+    public String location() {
+        return store.location().toString();
+    }
+
+    /// The ids of the clusters that have archived here.
+    public List<UUID> clusters() throws IOException {
+        return idsBelow(TimelineId.ROOT);
+    }
+
+    public List<TimelineId> timelines(UUID cluster) throws IOException {
+        List<TimelineId> found = new ArrayList<>();
+        String folder = TimelineId.ROOT + cluster + "/";
+        for (UUID host : idsBelow(folder)) {
+            for (UUID id : idsBelow(folder + host + "/")) {
+                found.add(new TimelineId(cluster, host, id));
+            }
+        }
+        return found;
+    }
+
+    private List<UUID> idsBelow(String folder) throws IOException {
+        return store.folders(folder).stream()
+                .filter(ID.asMatchPredicate())
+                .map(UUID::fromString)
+                .toList();
+    }
+
+    /// Empty before the timeline's first upload has ended, and once its deletion has begun.
+    public Optional<Head> head(TimelineId timeline) throws IOException {
+        try {
+            return Optional.of(get(timeline.prefix() + HEAD, Head::decode));
+        } catch (ObjectNotFoundException _) {
+            return Optional.empty();
+        }
+    }
+
+    public Catalog catalog(TimelineId timeline) throws IOException {
+        return get(timeline.prefix() + CATALOG, Catalog::decode);
+    }
+
+    /// Whether the catalog is gone. A directory that is unavailable may look empty, so only a store that takes a
+    /// write is believed.
+    public boolean hasLost(TimelineId timeline) throws IOException {
+        String catalog = timeline.prefix() + CATALOG;
+        if (store.find(catalog).isPresent()) {
+            return false;
+        }
+        store.put(timeline.prefix() + PROBE, new byte[0]);
+        store.delete(timeline.prefix() + PROBE);
+        return store.find(catalog).isEmpty();
+    }
+
+    /// In log order.
+    public List<StoredChunk> chunks(TimelineId timeline) throws IOException {
+        String folder = timeline.prefix() + LOG;
+        List<StoredChunk> found = new ArrayList<>();
+        for (ObjectInfo object : store.list(folder)) {
+            Matcher name = CHUNK.matcher(object.key().substring(folder.length()));
+            if (name.matches()) {
+                long from = Long.parseLong(name.group(1), 16);
+                long firstArrival = Long.parseLong(name.group(2));
+                found.add(new StoredChunk(new LogChunk.Name(from, firstArrival), object.size()));
+            }
+        }
+        return found;
+    }
+
+    public LogChunk chunk(TimelineId timeline, LogChunk.Name name) throws IOException {
+        return get(key(timeline, name), content -> new LogChunk(name, content));
+    }
+
+    public static String key(TimelineId timeline, LogChunk.Name name) {
+        return keyPrefix(timeline, name.from()) + name.firstArrival();
+    }
+
+    /// How the key of the chunk that begins at a position begins.
+    public static String keyPrefix(TimelineId timeline, long from) {
+        return timeline.prefix() + LOG + "%016x-".formatted(from);
+    }
+
+    /// When an object of the timeline was last written, by the store's clock; 0 if it has none.
+    public long lastWritten(TimelineId timeline) throws IOException {
+        return store.list(timeline.prefix()).stream()
+                .mapToLong(object -> object.modified().toEpochMilli())
+                .max()
+                .orElse(0);
+    }
+
+    public void put(TimelineId timeline, Head head) throws IOException {
+        recordStart(timeline, head.logEnd());
+        int _ = put(timeline.prefix() + HEAD, Envelope.wrap(head.encode()));
+    }
+
+    public void put(Catalog catalog) throws IOException {
+        int _ = put(catalog.timeline().prefix() + CATALOG, catalog.toEnvelope());
+    }
+
+    /// Finishes and uploads a chunk.
+    ///
+    /// @param to the position where the next chunk begins
+    /// @return the size of the object
+    public int put(TimelineId timeline, LogChunkWriter chunk, long to) throws IOException {
+        recordStart(timeline, chunk.name().from());
+        return put(key(timeline, chunk.name()), chunk.finish(to));
+    }
+
+    public void delete(TimelineId timeline, LogChunk.Name chunk) throws IOException {
+        store.delete(key(timeline, chunk));
+    }
+
+    /// Deletes the head first, so that readers ignore what an interrupted call leaves.
+    public void delete(TimelineId timeline) throws IOException {
+        store.delete(timeline.prefix() + HEAD);
+        for (ObjectInfo object : store.list(timeline.prefix())) {
+            store.delete(object.key());
+        }
+    }
+
+    @SuppressWarnings("ByteBufferBackingArray") // an envelope begins its array
+    private int put(String key, ByteBuffer envelope) throws IOException {
+        byte[] stored = envelope.array();
+        int length = envelope.limit();
+        if (encryption.encrypts()) {
+            stored = encryption.encrypt(Arrays.copyOf(stored, length));
+            length = stored.length;
+        }
+        store.put(key, new ByteArrayInputStream(stored, 0, length), length);
+        return length;
+    }
+
+    private <T> T get(String key, Function<byte[], T> decoder) throws IOException {
+        String name = "Object %s in %s".formatted(key, location());
+        byte[] stored = store.get(key);
+        return Envelope.unwrap(encryption.decrypt(stored, key), name, decoder);
+    }
+}

@@ -1,0 +1,33 @@
+/// Archives a node continuously to `backup_location`, for point-in-time restore. [io.helenus.engine.backup.archive.format] has
+/// the stored form, and [io.helenus.engine.backup.archive.read] reads it.
+///
+/// A node writes a *timeline*: its commit log in chunks, and a catalog of the events that the log does not record. A
+/// table at a moment is its last *base* before it (a set of SSTables and a log position), the imports since, and the
+/// log from that position up to the moment ([io.helenus.engine.storage.ArrivalMarks]). A creation or truncation is a
+/// base too, usually without files. When the log cannot be continued, the node begins a new timeline; the time until
+/// its first bases is a gap.
+///
+/// | class | job | thread |
+/// |---|---|---|
+/// | `Archiver` | entry point: defines the archive's background tasks; metrics | any |
+/// | `Recorder`, `MetadataEvents` | turn truncations, imports, cleanups and cluster states into events | the one that makes the change |
+/// | `Timeline`, `ArchiveDirectory` | keep events and progress durable | any |
+/// | `LogUploader` | uploads catalog, log chunks and head | `archive_log` |
+/// | `FileUploader` | uploads SSTables | `archive_imports`, `archive_bases` |
+/// | `BaseScheduler`, `Cleaner`, `Retention` | take bases; expire events and delete their objects | `archive_bases` |
+/// | `Backlog` | gives uploads up when they hold too much disk space | `archive_backlog` |
+/// | `ClusterArchiveSync` | asks all nodes to upload now: `ARCHIVE_NOW`, with the moment as i64 milliseconds | any |
+///
+/// Writes and DDL never wait for the store. The commit log retains its segments until they are uploaded, and hard links
+/// retain SSTables. An event is fsynced locally before its operation is acknowledged, so after a crash the node
+/// continues its timeline.
+///
+/// | file in `<data directory>/archive/` | content, in an envelope |
+/// |---|---|
+/// | `catalog` | as in the store |
+/// | `progress` | uuid timeline · text location · i64 position read · i64 end of the last chunk · i64 arrival · i64 through |
+/// | `pending/<file set id>/<generation>.sst` | a hard link to an SSTable that is not uploaded yet |
+@NullMarked
+package io.helenus.engine.backup.archive;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,40 @@
+package io.helenus.engine.backup.archive.read;
+
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/// One SSTable or log chunk of one node, cut to what belongs to a [RestorePoint].
+public interface ArchivePart {
+    /// Receives data as the node stored it: with the source table's column ids, and counters as shards. The
+    /// arguments are valid during the call.
+    interface Sink {
+        /// @param cursor forward, and not stepped yet
+        void rows(RowCursor cursor) throws IOException;
+
+        void mutation(byte[] array, int offset, int length) throws IOException;
+    }
+
+    /// Unique within its restore point, and the same when that is resolved again.
+    String name();
+
+    /// What [#read] downloads.
+    long bytes();
+
+    /// The token ranges outside of which it has no rows.
+    default RangeSet ranges() {
+        return RangeSet.ALL;
+    }
+
+    /// The same part for a reader that needs only some token ranges. It may still deliver rows of others.
+    default ArchivePart within(RangeSet wanted) {
+        return this;
+    }
+
+    /// Blocks.
+    ///
+    /// @param scratchDirectory exists; an SSTable is kept there during the call
+    /// @throws IOException if an object is missing or damaged; the message names it
+    void read(Path scratchDirectory, Sink sink) throws IOException;
+}

@@ -1,0 +1,116 @@
+package io.helenus.engine.backup.archive.read;
+
+import io.helenus.engine.backup.archive.format.ArchiveEvent.FileSet;
+import io.helenus.engine.backup.archive.format.ArchiveStore;
+import io.helenus.engine.backup.archive.format.ArchiveStore.StoredChunk;
+import io.helenus.engine.backup.archive.format.LogChunk;
+import io.helenus.engine.backup.archive.format.TimelineId;
+import io.helenus.engine.backup.objects.SSTableObjects;
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.sstable.cache.BlockCache;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Finds the SSTables and log chunks that make up a replica, and reads them.
+///
+/// @param rawFiles without encryption, to write objects as they are stored
+/// @param files with encryption, to read them
+public record ArchiveParts(
+        ArchiveStore store,
+        SSTableObjects objects,
+        StorageFiles rawFiles,
+        StorageFiles files,
+        BlockCache cache) {
+    /// An SSTable of the location, also of a backup.
+    ///
+    /// @param prefix of the part's name, which identifies the node that stored it
+    /// @param ranges the tokens that count
+    public ArchivePart sstable(String prefix, StoredObject object, RangeSet ranges) {
+        return new SSTablePart(this, prefix, object, ranges, false);
+    }
+
+    List<ArchivePart> of(ReplicaState replica) throws IOException {
+        TokenFilter tokens = new TokenFilter(replica.ranges());
+        String prefix = replica.timeline().id().prefix();
+        List<ArchivePart> parts = new ArrayList<>();
+        replica.objects().forEach((object, ranges) -> parts.add(sstable(prefix, object, ranges)));
+        long position = replica.base().position();
+        long logEnd = replica.timeline().head().logEnd();
+        if (position >= logEnd) {
+            return parts;
+        }
+        List<StoredChunk> chunks =
+                store.chunks(replica.timeline().id()).stream()
+                        .filter(chunk -> chunk.name().from() < logEnd)
+                        .toList();
+        if (chunks.isEmpty() || chunks.getFirst().name().from() > position) {
+            throw new IOException(
+                    "The log chunk with position %016x is missing from %slog/ in %s"
+                            .formatted(
+                                    position, replica.timeline().id().prefix(), store.location()));
+        }
+        for (int i = 0; i < chunks.size(); i++) {
+            StoredChunk chunk = chunks.get(i);
+            long next = i + 1 < chunks.size() ? chunks.get(i + 1).name().from() : logEnd;
+            if (next > position && chunk.name().firstArrival() <= replica.through()) {
+                parts.add(new LogPart(store, replica, chunk, next, tokens));
+            }
+        }
+        return parts;
+    }
+
+    /// @param next where the next chunk in the store begins
+    private record LogPart(
+            ArchiveStore store,
+            ReplicaState replica,
+            StoredChunk chunk,
+            long next,
+            TokenFilter tokens)
+            implements ArchivePart {
+        @Override
+        public String name() {
+            return ArchiveStore.key(replica.timeline().id(), chunk.name());
+        }
+
+        @Override
+        public long bytes() {
+            return chunk.bytes();
+        }
+
+        @Override
+        public RangeSet ranges() {
+            return replica.ranges();
+        }
+
+        @Override
+        public void read(Path scratchDirectory, Sink sink) throws IOException {
+            TimelineId timeline = replica.timeline().id();
+            FileSet base = replica.base();
+            LogChunk log = store.chunk(timeline, chunk.name());
+            LogChunk.Visitor owned =
+                    entry -> {
+                        if (entry.position() > base.position()
+                                && entry.table().equals(base.table())
+                                && tokens.contains(token(entry))
+                                && !replica.isRemoved(entry, token(entry))) {
+                            sink.mutation(entry.array(), entry.offset(), entry.length());
+                        }
+                    };
+            if (!log.read(replica.through(), owned) && log.to() != next) {
+                throw new IOException(
+                        "Log chunk %s* is missing from %s"
+                                .formatted(
+                                        ArchiveStore.keyPrefix(timeline, log.to()),
+                                        store.location()));
+            }
+        }
+
+        private static long token(LogChunk.Entry entry) {
+            return TokenFilter.token(entry.array(), entry.offset(), entry.length());
+        }
+    }
+}

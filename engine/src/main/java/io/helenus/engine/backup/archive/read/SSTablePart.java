@@ -1,0 +1,98 @@
+package io.helenus.engine.backup.archive.read;
+
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.backup.objects.TransferListener;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.storage.objectstore.ObjectStoreException;
+import io.helenus.sstable.file.BlockFile;
+import io.helenus.sstable.file.CorruptFileException;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.file.SSTableCursor;
+import io.helenus.sstable.file.SSTableReader;
+import io.helenus.sstable.model.RowCursor;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The rows of some token ranges in one stored SSTable.
+///
+/// @param isFraction whether the ranges are a small part of those that the SSTable was stored for
+record SSTablePart(
+        ArchiveParts reader,
+        String prefix,
+        StoredObject object,
+        RangeSet ranges,
+        boolean isFraction)
+        implements ArchivePart {
+    private static final Logger LOG = LoggerFactory.getLogger(SSTablePart.class);
+
+    /// A smaller object is downloaded whole.
+    private static final long RANGED_BYTES_MIN = 4 << 20;
+
+    @Override
+    public String name() {
+        return prefix + object.sha256();
+    }
+
+    @Override
+    public long bytes() {
+        return object.bytes();
+    }
+
+    @Override
+    public ArchivePart within(RangeSet wanted) {
+        RangeSet fewer = ranges.intersect(wanted);
+        return new SSTablePart(reader, prefix, object, fewer, 2 * width(fewer) <= width(ranges));
+    }
+
+    private static double width(RangeSet set) {
+        return set.ranges().stream()
+                .mapToDouble(it -> (double) it.right() - (double) it.left())
+                .sum();
+    }
+
+    /// With virtual nodes every node needs some rows of every SSTable. Ranged reads keep it from downloading the data of
+    /// the whole cluster.
+    @Override
+    public void read(Path scratchDirectory, Sink sink) throws IOException {
+        if (isFraction && object.bytes() >= RANGED_BYTES_MIN) {
+            try {
+                ObjectFile stored = new ObjectFile(reader.objects().store(), object);
+                BlockFile plain = reader.store().encryption().decrypt(stored);
+                scan(SSTableReader.open(plain, reader.cache()), sink);
+                return;
+            } catch (CorruptSSTableException
+                    | CorruptFileException
+                    | UncheckedIOException
+                    | ObjectStoreException e) {
+                // Only the hash of the whole object tells damage in the store from an outage.
+                LOG.info(
+                        "Downloading all of {} after a ranged read failed: {}",
+                        object.key(),
+                        e.toString());
+            }
+        }
+        Path path = scratchDirectory.resolve(object.sha256());
+        reader.rawFiles().delete(path);
+        reader.objects().download(object, reader.rawFiles(), path, TransferListener.NONE);
+        try {
+            scan(SSTableReader.open(reader.files(), path, reader.cache()), sink);
+        } finally {
+            reader.rawFiles().delete(path);
+        }
+    }
+
+    private void scan(SSTableReader opened, Sink sink) throws IOException {
+        try (SSTableReader sstable = opened;
+                RowCursor rows =
+                        new TokenFilter(ranges)
+                                .filter(
+                                        new SSTableCursor()
+                                                .openAll(sstable, false, ReadMode.SCAN))) {
+            sink.rows(rows);
+        }
+    }
+}

@@ -1,0 +1,35 @@
+/// Reads the archive for a point-in-time restore. `ArchiveReader` is the entry point; it blocks, on any thread.
+///
+/// | class | job |
+/// |---|---|
+/// | `TableTimeline` | one node's replica of a table at a moment (`ReplicaState`): last base, imports, log |
+/// | `TableHistory` | a table over all nodes: its definitions, windows and gaps |
+/// | `ClusterHistory`, `ClusterChoice` | a whole cluster at a moment (`ClusterPoint`), and its latest moment; which cluster is meant |
+/// | `SourceSelection` | which replicas are merged, and in which token ranges |
+/// | `ArchiveParts`, `SSTablePart`, `ObjectFile`, `TokenFilter` | download and filter their SSTables and log chunks |
+/// | `TransactionPart` | adds the writes that complete the transactions of the moment |
+/// | `TransactionCut`, `TransactionLog`, `LogWindow` | which transactions those are; one node's log near the moment |
+///
+/// A moment is restorable if every token range has a replica whose timeline is complete at that moment. A node that was
+/// down then is complete once it has returned and uploaded the rest of its log, but it covers only the ranges in which
+/// all other replicas are complete too.
+///
+/// Each replica contributes only the ranges that it owned, without the rows that a cleanup had removed: a node that
+/// regains a range never gets the tombstones that the others have purged meanwhile. A replica of an earlier incarnation
+/// of the table contributes nothing. A stale replica is merged as far as it goes, except:
+///
+/// | case | what is left out |
+/// |---|---|
+/// | its node had been removed, or a later timeline of that node has the table | all of it |
+/// | the table was truncated or dropped after its state | all of it |
+/// | another replica has SSTables, or has gained ranges, more than `gc_grace_seconds` after its state | the ranges of that replica |
+///
+/// # Transactions
+///
+/// A transaction's writes arrive at different times, by different clocks. Its record, which holds all of them, is logged
+/// before any is applied and removed after the last. So a restore only ever adds writes: it reads the records near the
+/// moment from all nodes, and completes each transaction of which any part had arrived, and each one before those.
+@NullMarked
+package io.helenus.engine.backup.archive.read;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,48 @@
+/// Cold storage: keeps the SSTables of old time windows in the object store, as the table option `cold_storage`
+/// prescribes. [io.helenus.engine.backup.cold.files] reads them; the objects are those of
+/// [io.helenus.engine.backup.objects], which backups and the archive share.
+///
+/// | class | job |
+/// |---|---|
+/// | `ColdStorage` | the entry point: runs passes over all tables, one at a time on a background thread |
+/// | `TablePlacement` | where each SSTable of a table is, and where it belongs |
+/// | `SSTableMover` | moves one SSTable to the store or back |
+/// | `ObjectReferences` | protects this node's objects from garbage collection while it needs them |
+/// | `ColdStorageRoutes` | the admin routes |
+///
+/// # Moving an SSTable
+///
+/// The SSTable keeps its name, its manifest entry and its open readers. The rename is the only commit point.
+///
+/// | step | after a crash |
+/// |---|---|
+/// | 1. Create `cold/references/<hash>` in the data directory, and fsync | the reference is released |
+/// | 2. Write the reference `cold/<host id>/<hash>` to the store | likewise |
+/// | 3. Upload the object unless the store has it, read it back and check its hash | likewise, or the object is reused |
+/// | 4. Write the stub as `<generation>.sst.tmp`, and fsync | startup deletes it |
+/// | 5. Rename the stub over the SSTable | the SSTable is cold |
+///
+/// A *recall* downloads the object under the same temporary name and renames it over the stub.
+///
+/// # Releasing objects
+///
+/// An object is needed while a stub of it is open or has a name anywhere in the data directory: in a table, a snapshot
+/// or `lost+found`. Compaction, expiry, `TRUNCATE` and `DROP` only delete stubs, so they never wait for the store. A
+/// later pass finds the entries of `cold/references` that have no stub, releases them in the store, collects garbage,
+/// and then deletes the entries. A node releases only what it has an entry for.
+///
+/// # Routes
+///
+/// | method | path | response |
+/// |---|---|---|
+/// | GET | `/v1/cold-storage` | `has_backup_location`, the last `errors`, and for each of `tables` its bytes and SSTables by state |
+/// | POST | `/v1/cold-storage/move` | the same after a pass, with the counts `moved`, `recalled` and `released` |
+///
+/// # Repair
+///
+/// An SSTable moves only after anti-entropy repair has verified it, so every replica has its content and later repairs
+/// need not download it. [io.helenus.engine.maintenance.repair.merkle] says when they do.
+@NullMarked
+package io.helenus.engine.backup.cold;
+
+import org.jspecify.annotations.NullMarked;

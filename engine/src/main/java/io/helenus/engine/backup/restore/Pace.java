@@ -1,0 +1,34 @@
+package io.helenus.engine.backup.restore;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/// Limits the bytes per second that a job writes, with waits that end when the job is stopped. One thread.
+final class Pace {
+    private final long bytesPerSecond;
+    private final RestoreEnvironment environment;
+    private final Waiter waiter;
+    private long freeAtNanos;
+
+    /// @param bytesPerSecond 0 for no limit
+    Pace(long bytesPerSecond, RestoreEnvironment environment, Waiter waiter) {
+        this.bytesPerSecond = bytesPerSecond;
+        this.environment = environment;
+        this.waiter = waiter;
+        freeAtNanos = environment.nanoTime();
+    }
+
+    /// Returns when the limit allows that many more bytes.
+    void await(long bytes) {
+        if (bytesPerSecond == 0) {
+            return;
+        }
+        long now = environment.nanoTime();
+        freeAtNanos += TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond;
+        if (freeAtNanos - now > 0) {
+            waiter.pause(Duration.ofNanos(freeAtNanos - now));
+        } else {
+            freeAtNanos = now;
+        }
+    }
+}

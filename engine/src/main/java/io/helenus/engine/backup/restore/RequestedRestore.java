@@ -1,0 +1,227 @@
+package io.helenus.engine.backup.restore;
+
+import io.helenus.engine.backup.archive.read.NotRestorableException;
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.SchemaAuthority.Author;
+import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.TableRestore;
+import io.helenus.engine.schema.TableRestore.Mode;
+import io.helenus.engine.schema.TableRestore.Parallel;
+import io.helenus.engine.schema.TableRestore.Plan;
+import io.helenus.engine.schema.TableRestore.Status;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ddl.DdlPlan;
+import io.helenus.engine.schema.ddl.RestoreDdl;
+import io.helenus.engine.storage.encryption.MasterKey;
+import io.helenus.engine.storage.objectstore.StoreLocation;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Checks and starts the restore of one [RestoreRequest]. Blocks.
+record RequestedRestore(RestoreEnvironment environment, RestoreRequest request, Waiter waiter) {
+    /// @param target the existing table to which the action applies
+    private record Decision(
+            RestoreAction action, RestoreSource source, @Nullable TableSchema target) {}
+
+    RestoreAction check() throws IOException {
+        return decide().action();
+    }
+
+    private Decision decide() throws IOException {
+        ClusterState cluster = environment.metadata().state();
+        if (cluster.featureLevel() < FeatureLevel.SIX) {
+            throw CqlException.invalid(
+                    "This restore requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                            .formatted(FeatureLevel.SIX, cluster.featureLevel()));
+        }
+        if (request.keys().size() > RestoreKeys.KEYS_MAX
+                || request.keys().stream().anyMatch(key -> key.length != MasterKey.BYTES)) {
+            throw CqlException.invalid(
+                    "A restore takes at most %d keys, each of %d bytes"
+                            .formatted(RestoreKeys.KEYS_MAX, MasterKey.BYTES));
+        }
+        RestoreSource source = resolve(cluster);
+        Schema schema = environment.schemas().current();
+        TableSchema target = schema.table(request.keyspace(), request.table());
+        RestoreAction action =
+                new RestoreAdmission(environment, source, request.merge()).decide(schema, target);
+        if (action != RestoreAction.NONE) {
+            requireReplicas(source);
+        }
+        return new Decision(action, source, target);
+    }
+
+    private RestoreSource resolve(ClusterState cluster) throws IOException {
+        try (RestoreLocation location =
+                environment.locations().open(request.origin().location(), request.keys())) {
+            return switch (request.origin()) {
+                case RestoreRequest.Backup backup ->
+                        RestoreSource.ofBackup(
+                                location, backup.name(), request.keyspace(), request.table());
+                case RestoreRequest.Archive archive -> resolve(location, archive, cluster);
+            };
+        } catch (NotRestorableException e) {
+            throw CqlException.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private RestoreSource resolve(
+            RestoreLocation location, RestoreRequest.Archive origin, ClusterState cluster)
+            throws IOException, NotRestorableException {
+        RestoreEnvironment.Archive own = environment.archive();
+        if (own != null && origin.cluster().equals(cluster.clusterId())) {
+            // As in RESTORE TABLE; the source's own warnings name the nodes that have not archived.
+            Instant now = environment.now();
+            var _ =
+                    waiter.await(
+                            own.upload()
+                                    .apply(origin.moment().isAfter(now) ? now : origin.moment()),
+                            "Archiving the latest writes",
+                            RestoreUpdates.TIMEOUT);
+        }
+        RestoreSource source =
+                RestoreSource.ofArchive(
+                        location,
+                        origin.cluster(),
+                        request.keyspace(),
+                        request.table(),
+                        origin.moment());
+        RestoreStart.requireCompleteSource(source);
+        return source;
+    }
+
+    private void requireReplicas(RestoreSource source) {
+        ClusterState cluster = environment.metadata().state();
+        if (cluster.schema().keyspace(request.keyspace()) == null) {
+            return;
+        }
+        List<ClusterNode> ignored =
+                cluster.nodes().values().stream()
+                        .filter(node -> request.ignored().contains(node.hostId()))
+                        .toList();
+        Parallel none = new Parallel(plan(source, Mode.CREATE, 0), Map.of(), Map.of(), List.of());
+        List<ClusterNode> needed =
+                new RestoreShares(cluster, request.keyspace(), none).indispensable(ignored);
+        if (!needed.isEmpty()) {
+            throw CqlException.invalid(
+                    "Node %s cannot be ignored: some of its token ranges of keyspace %s have no other replica"
+                            .formatted(needed.getFirst().endpoint(), request.keyspace()));
+        }
+    }
+
+    private Plan plan(RestoreSource source, Mode mode, long incarnation) {
+        StoreLocation location = request.origin().location();
+        return new Plan(
+                new TableRestore.Origin(
+                        location == null ? "" : location.toString(),
+                        source.cluster(),
+                        source.backup(),
+                        !request.keys().isEmpty()),
+                mode,
+                incarnation,
+                request.bytesPerSecond(),
+                List.copyOf(request.ignored()));
+    }
+
+    RestoreAction start(TableRestorer.Client client) throws IOException {
+        Decision decision = decide();
+        RestoreSource source = decision.source();
+        TableSchema target = decision.target();
+        if (target == null) {
+            Parallel parallel =
+                    new Parallel(plan(source, Mode.CREATE, 0), Map.of(), Map.of(), List.of());
+            var _ =
+                    RestoreStart.create(
+                            environment,
+                            new RestoreDdl(
+                                    source.keyspace(),
+                                    source.table(),
+                                    request.keyspace(),
+                                    request.table(),
+                                    RestoreStart.running(environment, source, environment.now())
+                                            .with(parallel)),
+                            client,
+                            waiter);
+        } else if (decision.action() != RestoreAction.NONE) {
+            client.require()
+                    .accept(Permission.MODIFY, Resource.table(target.keyspace(), target.name()));
+            var _ =
+                    waiter.await(
+                            environment
+                                    .schemas()
+                                    .apply(
+                                            (schema, _) -> update(schema, target, source),
+                                            null,
+                                            new Author(null, _ -> {})),
+                            "Starting the restore",
+                            RestoreUpdates.TIMEOUT);
+        }
+        return decision.action();
+    }
+
+    /// @param decided the table as it was when the request was admitted
+    private DdlPlan update(Schema schema, TableSchema decided, RestoreSource source) {
+        TableSchema target = schema.table(decided.id());
+        if (target == null
+                || target.incarnation() != decided.incarnation()
+                || !Objects.equals(startOf(target), startOf(decided))) {
+            throw CqlException.invalid(
+                    "Table %s was dropped, truncated or restored meanwhile; repeat the request"
+                            .formatted(decided));
+        }
+        boolean hasCompleted =
+                decided.isBeingRestored()
+                        && RestoreUpdates.state(target).status() == Status.COMPLETED;
+        TableRestore next = hasCompleted ? null : next(target, source);
+        return new DdlPlan(
+                next == null || next.equals(target.restore())
+                        ? null
+                        : new SchemaTransformation.UpdateRestore(
+                                target.keyspace(), target.name(), next),
+                List.of());
+    }
+
+    private static @Nullable Instant startOf(TableSchema table) {
+        TableRestore restore = table.restore();
+        return restore == null ? null : restore.startedAt();
+    }
+
+    private TableRestore next(TableSchema target, RestoreSource source) {
+        TableRestore last = target.restore();
+        Parallel known = RestoreSupervisor.parallel(target);
+        Map<UUID, Long> lagging = known == null ? Map.of() : known.lagging();
+        // In any other state the table may have purged tombstones that the finished parts wrote.
+        if (last != null && known != null && (target.isBeingRestored() || target.isIncomplete())) {
+            Plan plan = plan(source, known.plan().mode(), target.incarnation());
+            String message = target.isBeingRestored() ? last.message() : "";
+            return last.with(Status.RUNNING, last.checkpoint(), message)
+                    .with(new Parallel(plan, known.shares(), lagging, known.damaged()));
+        }
+        Mode mode = target.options().isTransactional() ? Mode.MERGE_OFFLINE : Mode.MERGE;
+        Instant now = environment.now();
+        // The start time tells the restores of a table apart.
+        Instant startedAt =
+                last == null || now.isAfter(last.startedAt())
+                        ? now
+                        : last.startedAt().plusMillis(1);
+        return RestoreStart.running(environment, source, startedAt)
+                .with(
+                        new Parallel(
+                                plan(source, mode, target.incarnation()),
+                                Map.of(),
+                                lagging,
+                                List.of()));
+    }
+}

@@ -1,0 +1,79 @@
+package io.helenus.engine.backup.restore;
+
+import io.helenus.engine.backup.archive.read.ArchiveReader;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.server.schema.SchemaService;
+import io.helenus.engine.storage.files.StorageFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The components of a node that restores use.
+///
+/// @param archive null if it is off
+/// @param scratch a directory for downloads; its content is deleted
+/// @param threads starts a thread for each task
+public record RestoreEnvironment(
+        @Nullable Archive archive,
+        RestoreLocation.Opener locations,
+        ClusterMetadata metadata,
+        SchemaService schemas,
+        Coordinator coordinator,
+        StorageFiles files,
+        Path scratch,
+        Executor threads) {
+    /// @param upload makes the live nodes archive their writes up to a moment; completes with warnings
+    public record Archive(
+            ArchiveReader reader, Function<Instant, CompletionStage<List<String>>> upload) {}
+
+    Archive requireArchive() {
+        if (archive == null) {
+            throw CqlException.invalid(
+                    "RESTORE TABLE needs the archive, which is off on this node: set backup_location, and archive_retention above 0s");
+        }
+        return archive;
+    }
+
+    UUID self() {
+        return metadata.hostId();
+    }
+
+    /// This node, and those that the failure detector considers up.
+    List<UUID> liveNodes() {
+        List<UUID> live = new ArrayList<>(List.of(self()));
+        for (ReplicaNode node : coordinator.replicas().others()) {
+            if (node.isUp()) {
+                live.add(node.member().hostId());
+            }
+        }
+        return live;
+    }
+
+    ReplicatedTable stored(TableSchema table) throws IOException {
+        ReplicatedTable stored = coordinator.environment().tables().apply(table.id());
+        if (stored == null) {
+            throw new IOException("Table %s is not open on this node".formatted(table));
+        }
+        return stored;
+    }
+
+    Instant now() {
+        return Instant.ofEpochMilli(coordinator.environment().wallMicros().getAsLong() / 1_000);
+    }
+
+    long nanoTime() {
+        return coordinator.environment().nanoTime().getAsLong();
+    }
+}

@@ -1,0 +1,48 @@
+package io.helenus.engine.backup.restore;
+
+import io.helenus.engine.storage.objectstore.StoreLocation;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A request to restore one table under its own name.
+///
+/// @param merge whether the rows may be added to a table that exists
+/// @param ignored host ids of nodes for which the restore does not wait, even if they are up
+/// @param bytesPerSecond that all nodes together write; 0 for no limit
+/// @param keys master keys of the source that the nodes lack; they are never stored
+public record RestoreRequest(
+        String keyspace,
+        String table,
+        Origin origin,
+        boolean merge,
+        Set<UUID> ignored,
+        long bytesPerSecond,
+        List<byte[]> keys) {
+    /// A backup, or a cluster's archive at a moment.
+    public sealed interface Origin {
+        /// Null for `backup_location`.
+        @Nullable StoreLocation location();
+
+        static Origin backup(@Nullable StoreLocation location, String name) {
+            return new Backup(location, name);
+        }
+
+        static Origin archive(@Nullable StoreLocation location, UUID cluster, Instant moment) {
+            return new Archive(location, cluster, moment.truncatedTo(ChronoUnit.MILLIS));
+        }
+    }
+
+    record Backup(@Nullable StoreLocation location, String name) implements Origin {}
+
+    record Archive(@Nullable StoreLocation location, UUID cluster, Instant moment)
+            implements Origin {}
+
+    public RestoreRequest {
+        ignored = Set.copyOf(ignored);
+        keys = List.copyOf(keys);
+    }
+}

@@ -1,0 +1,230 @@
+package io.helenus.engine.backup.restore;
+
+import io.helenus.engine.backup.archive.read.ArchivedTable;
+import io.helenus.engine.backup.archive.read.NotRestorableException;
+import io.helenus.engine.backup.archive.read.RestorePoint;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.SchemaAuthority.Applied;
+import io.helenus.engine.query.SchemaAuthority.Author;
+import io.helenus.engine.query.access.DataPermissions;
+import io.helenus.engine.query.restore.RestoreStatement;
+import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.schema.SchemaChange;
+import io.helenus.engine.schema.TableRestore;
+import io.helenus.engine.schema.TableRestore.Mode;
+import io.helenus.engine.schema.TableRestore.Parallel;
+import io.helenus.engine.schema.TableRestore.Plan;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ddl.RestoreDdl;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/// Executes one `RESTORE TABLE` up to the creation of the table, which starts its [RestoreJob]. Blocks.
+record RestoreStart(
+        RestoreEnvironment environment,
+        RestoreStatement statement,
+        TableRestorer.Client client,
+        Waiter waiter) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    /// @throws CqlException if the table cannot be restored
+    /// @throws IOException if the archive cannot be read
+    Applied run() throws IOException {
+        RestoreEnvironment.Archive archive = environment.requireArchive();
+        requireFeatureLevel();
+        var _ =
+                RestoreDdl.requireTarget(
+                        environment.schemas().current(), statement.keyspace(), statement.table());
+        Instant now = environment.now();
+        Instant wanted = statement.moment();
+        List<String> warnings =
+                new ArrayList<>(
+                        waiter.await(
+                                archive.upload()
+                                        .apply(
+                                                wanted == null || wanted.isAfter(now)
+                                                        ? now
+                                                        : wanted),
+                                "Archiving the latest writes",
+                                TIMEOUT));
+        Instant moment = wanted == null ? defaultMoment(now) : wanted;
+        RestorePoint point = resolve(moment, now);
+        authorize(point);
+        RestoreSource source = RestoreSource.of(point, moment);
+        requireCompleteSource(source);
+        warnings.addAll(point.warnings());
+        Applied created = create(source, now);
+        warnings.addAll(created.warnings());
+        warnings.addAll(maskWarnings(point));
+        warnings.add(
+                "Restoring %s as of %s in the background; system_views.restores shows the progress"
+                        .formatted(point.table(), moment));
+        return new Applied(created.change(), warnings);
+    }
+
+    static void requireCompleteSource(RestoreSource source) {
+        if (source.table().isIncomplete()) {
+            throw CqlException.invalid(
+                    "Table %s cannot be restored to %s: its own restore had not completed then"
+                            .formatted(source.table(), source.moment()));
+        }
+    }
+
+    private void requireFeatureLevel() {
+        int level = environment.metadata().state().featureLevel();
+        if (level < FeatureLevel.FOUR) {
+            throw CqlException.invalid(
+                    "RESTORE TABLE requires feature level %d, but the cluster is at level %d: upgrade all nodes first"
+                            .formatted(FeatureLevel.FOUR, level));
+        }
+    }
+
+    /// Now, or for a table that no longer exists the last moment that the archive has. A failed or cancelled
+    /// restore to the same name does not count, so that the statement can be repeated.
+    private Instant defaultMoment(Instant now) throws IOException {
+        String keyspace = statement.sourceKeyspace();
+        String name = statement.sourceTable();
+        if (environment.schemas().current().table(keyspace, name) != null) {
+            return now;
+        }
+        return environment.requireArchive().reader().tables().stream()
+                .filter(table -> table.keyspace().equals(keyspace) && table.name().equals(name))
+                .filter(table -> !table.lastSchema().isIncomplete())
+                .flatMap(table -> table.windows().stream())
+                .map(window -> window.to().isAfter(now) ? now : window.to())
+                .max(Comparator.naturalOrder())
+                .orElse(now);
+    }
+
+    private RestorePoint resolve(Instant moment, Instant now) throws IOException {
+        RestorePoint point;
+        try {
+            point =
+                    environment
+                            .requireArchive()
+                            .reader()
+                            .resolve(statement.sourceKeyspace(), statement.sourceTable(), moment);
+        } catch (NotRestorableException e) {
+            throw CqlException.invalid(String.valueOf(e.getMessage()));
+        }
+        if (moment.isAfter(now)) { // the clocks of the archiving nodes are ahead
+            throw CqlException.invalid(
+                    "restore_timestamp %s is in the future; this node's time is %s"
+                            .formatted(moment, now));
+        }
+        return point;
+    }
+
+    /// The client gets all permissions on the new table, so it must be allowed to see the source's unmasked values.
+    private void authorize(RestorePoint point) {
+        Resource resource = resourceOf(point.source());
+        client.require().accept(Permission.SELECT, resource);
+        TableSchema live = environment.schemas().current().table(point.table().id());
+        if (DataPermissions.hasMasks(point.table())
+                || DataPermissions.hasMasks(point.source().lastSchema())
+                || live != null && DataPermissions.hasMasks(live)) {
+            client.require().accept(Permission.UNMASK, resource);
+        }
+    }
+
+    /// Permissions are granted on names, and a role may create a dropped name again. Its permissions on the new table
+    /// or keyspace do not extend to the old one.
+    private Resource resourceOf(ArchivedTable source) {
+        if (source.keyspaceDropped()
+                || !source.cluster().equals(environment.metadata().state().clusterId())) {
+            return Resource.ALL_KEYSPACES;
+        }
+        if (source.droppedAt() != null) {
+            return Resource.allTables(source.keyspace());
+        }
+        // A drop during a gap in the archive may have been that of the keyspace.
+        return environment.schemas().current().table(source.id()) == null
+                ? Resource.ALL_KEYSPACES
+                : Resource.table(source.keyspace(), source.name());
+    }
+
+    private Applied create(RestoreSource source, Instant now) throws IOException {
+        TableRestore restore = running(environment, source, now);
+        if (environment.metadata().state().featureLevel() >= FeatureLevel.SIX) {
+            TableRestore.Origin origin = new TableRestore.Origin("", source.cluster(), "", false);
+            Plan plan = new Plan(origin, Mode.CREATE, 0, 0, List.of());
+            restore = restore.with(new Parallel(plan, Map.of(), Map.of(), List.of()));
+        }
+        RestoreDdl ddl =
+                new RestoreDdl(
+                        source.keyspace(),
+                        source.table(),
+                        statement.keyspace(),
+                        statement.table(),
+                        restore);
+        return create(environment, ddl, client, waiter);
+    }
+
+    /// The state of a restore that has written nothing yet.
+    static TableRestore running(
+            RestoreEnvironment environment, RestoreSource source, Instant startedAt) {
+        return new TableRestore(
+                source.describe(),
+                startedAt,
+                environment.self(),
+                TableRestore.Status.RUNNING,
+                RestoreSource.checkpoint(source.parts(), 0),
+                "");
+    }
+
+    /// Creates the missing user types and the table.
+    static Applied create(
+            RestoreEnvironment environment,
+            RestoreDdl ddl,
+            TableRestorer.Client client,
+            Waiter waiter)
+            throws IOException {
+        Author author =
+                new Author(
+                        client.role(),
+                        _ ->
+                                client.require()
+                                        .accept(
+                                                Permission.CREATE,
+                                                Resource.allTables(ddl.keyspace())));
+        while (true) {
+            Applied applied =
+                    waiter.await(
+                            environment.schemas().apply(ddl::next, client.guardrails(), author),
+                            "Creating the table",
+                            TIMEOUT);
+            if (Objects.requireNonNull(applied.change()).target() == SchemaChange.Target.TABLE) {
+                return applied;
+            }
+        }
+    }
+
+    /// The new table has the masks of the restored moment, and other roles may be allowed to read it.
+    private List<String> maskWarnings(RestorePoint point) {
+        TableSchema live = environment.schemas().current().table(point.table().id());
+        if (live == null) {
+            return List.of();
+        }
+        List<String> unmasked =
+                live.columns().stream()
+                        .filter(column -> column.mask() != null)
+                        .map(column -> point.table().columnById(column.id()))
+                        .filter(column -> column != null && column.mask() == null)
+                        .map(column -> Objects.requireNonNull(column).name())
+                        .toList();
+        return unmasked.isEmpty()
+                ? List.of()
+                : List.of(
+                        "The columns %s are masked in %s, but not in the restored table"
+                                .formatted(unmasked, live));
+    }
+}

@@ -1,0 +1,54 @@
+package io.helenus.engine.backup.restore;
+
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.replication.replica.WriteOrigin;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.write.ImportWriter;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/// The two destinations of a [RowSender]. Both writes yield to those of clients, and do not block.
+final class RowWriters {
+    private RowWriters() {}
+
+    /// This node's replica, with its indexes and views.
+    static RowSender.Writer local(ReplicaClient calls, ReplicatedTable table) {
+        return mutations -> {
+            ByteWriter payload = WritePayload.begin(false);
+            for (ByteWriter mutation : mutations) {
+                WritePayload.add(payload, table.id(), mutation.array(), 0, mutation.length());
+            }
+            Written written = new Written(new CompletableFuture<>());
+            calls.localWrites().admit(payload.toArray(), WriteOrigin.STREAM, written);
+            return written.future;
+        };
+    }
+
+    /// All replicas, for a restore that is not parallel.
+    static RowSender.Writer toReplicas(
+            ReplicaClient calls, ReplicatedTable table, Consumer<String> warnings) {
+        ImportWriter writer = new ImportWriter(calls);
+        Consumer<ReplicaNode> down =
+                node ->
+                        warnings.accept(
+                                "Replica %s was down and gets its rows by hints or repair"
+                                        .formatted(node));
+        return mutations -> writer.write(table, mutations, down);
+    }
+
+    private record Written(CompletableFuture<Void> future) implements WriteCallback {
+        @Override
+        public void applied() {
+            future.complete(null);
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            future.completeExceptionally(failure);
+        }
+    }
+}

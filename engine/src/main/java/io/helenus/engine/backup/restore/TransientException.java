@@ -1,0 +1,13 @@
+package io.helenus.engine.backup.restore;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/// A request to other nodes failed or timed out, and may succeed later.
+final class TransientException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    TransientException(String message, @Nullable Throwable cause) {
+        super(message, cause);
+    }
+}

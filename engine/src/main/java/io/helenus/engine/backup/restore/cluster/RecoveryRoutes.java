@@ -1,0 +1,175 @@
+package io.helenus.engine.backup.restore.cluster;
+
+import io.helenus.engine.backup.BackupException;
+import io.helenus.engine.backup.archive.format.ClusterDefinitions;
+import io.helenus.engine.backup.archive.read.NotRestorableException;
+import io.helenus.engine.backup.restore.RestoreRequest;
+import io.helenus.engine.backup.restore.RestoreService;
+import io.helenus.engine.backup.restore.RestoreStatus;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.restore.TableRestorer;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.util.json.Json;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/// The admin routes behind `helenus backup restore`.
+///
+/// @param archiveNow makes this cluster's nodes archive their latest writes, in case it is its own source
+/// @param threads may block
+public record RecoveryRoutes(
+        RestoreService restores,
+        ClusterMetadata cluster,
+        SourceProbe probe,
+        Supplier<CompletionStage<?>> archiveNow,
+        Executor threads) {
+    public static final String PATH = "/v1/restores";
+
+    /// The routes admit only superusers, and the permissions on the table are those of the source.
+    private static final TableRestorer.Client SUPERUSER =
+            new TableRestorer.Client(null, (_, _) -> {}, null);
+
+    @FunctionalInterface
+    private interface Work {
+        Json.Members run() throws IOException, NotRestorableException;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get(PATH, _ -> status()).restricted(),
+                post(PATH + "/plan", this::plan, "keyspaces", "tables", "resume"),
+                post(PATH, this::start, "keyspace", "table", "rate", "ignore"));
+    }
+
+    private static AdminRoute post(String path, AdminRoute.Action action, String... parameters) {
+        Set<String> all = new HashSet<>(RecoveryRequest.PARAMETERS);
+        all.addAll(List.of(parameters));
+        return new AdminRoute("POST", path, all, action).restricted();
+    }
+
+    private Json status() {
+        ClusterState state = cluster.state();
+        List<Json> tables = new ArrayList<>();
+        for (TableSchema table : ClusterDefinitions.of(state).baseTables()) {
+            RestoreStatus status = restores.status(table.keyspace(), table.name());
+            if (status != null) {
+                tables.add(
+                        Json.object()
+                                .put("keyspace", table.keyspace())
+                                .put("table", table.name())
+                                .put("status", status.status().name().toLowerCase(Locale.ROOT))
+                                .put("done_bytes", status.bytes())
+                                .put("total_bytes", status.totalBytes())
+                                .put("message", status.message())
+                                .putTexts("damaged", status.damaged()));
+            }
+        }
+        List<Json> nodes =
+                state.nodes().values().stream()
+                        .<Json>map(node ->
+                                Json.object()
+                                        .put("host_id", node.hostId().toString())
+                                        .put("address", node.endpoint().address().getHostAddress())
+                                        .put("port", node.endpoint().port()))
+                        .toList();
+        return Json.object()
+                .put("host_id", cluster.hostId().toString())
+                .put("feature_level", state.featureLevel())
+                .put("nodes", new Json.Items(nodes))
+                .put("tables", new Json.Items(tables));
+    }
+
+    private CompletionStage<Json.Members> plan(AdminRequest parameters) {
+        RecoveryRequest request = RecoveryRequest.of(parameters);
+        RestoreSelection selection =
+                new RestoreSelection(parameters.texts("keyspaces"), parameters.texts("tables"));
+        boolean resumes = parameters.flag("resume");
+        CompletionStage<?> archived =
+                request.backup() == null
+                        ? archiveNow.get()
+                        : CompletableFuture.completedStage(null);
+        // The source may be in another location, so a failure of the own archive does not matter
+        // yet.
+        return archived.handleAsync(
+                        (_, _) ->
+                                explained(() -> {
+                                    try {
+                                        return new RecoveryPlanner(
+                                                        restores,
+                                                        cluster.state(),
+                                                        request,
+                                                        selection,
+                                                        resumes)
+                                                .plan();
+                                    } catch (IOException e) {
+                                        return unreadable(BackupException.describe(e));
+                                    }
+                                }),
+                        threads)
+                .thenCompose(plan -> probed(request, plan));
+    }
+
+    private CompletionStage<Json.Members> probed(RecoveryRequest request, Json.Members plan) {
+        if (plan.get("cluster") == null) {
+            return CompletableFuture.completedStage(plan);
+        }
+        return probe.check(request, UUID.fromString(plan.text("cluster")))
+                .thenApply(problem -> problem.map(RecoveryRoutes::unreadable).orElse(plan));
+    }
+
+    private static Json.Members unreadable(String cause) {
+        return Json.object().put("unreadable", cause);
+    }
+
+    private CompletionStage<Json.Members> start(AdminRequest parameters) {
+        RestoreRequest request =
+                RecoveryRequest.of(parameters)
+                        .forTable(
+                                parameters.requiredText("keyspace"),
+                                parameters.requiredText("table"),
+                                parameters.texts("ignore").stream()
+                                        .map(text ->
+                                                RecoveryRequest.parsed(
+                                                        "ignore", text, UUID::fromString))
+                                        .collect(Collectors.toSet()),
+                                parameters.has("rate")
+                                        ? parameters.whole("rate", 0, Long.MAX_VALUE)
+                                        : 0);
+        return CompletableFuture.supplyAsync(
+                () ->
+                        explained(() ->
+                                Json.object()
+                                        .put(
+                                                "action",
+                                                restores.start(request, SUPERUSER)
+                                                        .name()
+                                                        .toLowerCase(Locale.ROOT))),
+                threads);
+    }
+
+    /// The admin server logs other exceptions with a stack trace, as bugs.
+    private static Json.Members explained(Work work) {
+        try {
+            return work.run();
+        } catch (IOException | NotRestorableException | CqlException e) {
+            AdminException refusal = AdminException.conflict(BackupException.describe(e));
+            refusal.initCause(e);
+            throw refusal;
+        }
+    }
+}

@@ -1,0 +1,51 @@
+/// Restores tables from a backup, or from an archive at a moment. `RESTORE TABLE` and `helenus backup restore` both end
+/// here. `tools/RESTORE.md` is the manual.
+///
+/// | class | job |
+/// |---|---|
+/// | `RestoreService` | the entry point; runs a job for each restore of which this node has rows to write |
+/// | `RestoreStart` | executes `RESTORE TABLE`: finds the moment, checks permissions, creates the table |
+/// | `RestoreRequest`, `RequestedRestore`, `RestoreAction`, `RestoreStatus` | the same for a request that names its source |
+/// | `RestoreAdmission` | decides whether a request creates, merges, resumes, does nothing or is refused |
+/// | `RestoreLocation`, `RestoreSource`, `BackupParts`, `SourceLookup` | open a source and list its parts |
+/// | `RestoreJob` | reads the parts, retries, and records checkpoints |
+/// | `RowSender`, `RowWriters`, `Pace` | write the rows of some token ranges, in bounded memory |
+/// | `MutationRewriter`, `ColumnMapping` | adapt a mutation of the source to the table |
+/// | `RestoreShares`, `RestoreSupervisor` | which nodes are done; completes the restore |
+/// | `MissedRestores` | keeps a node from serving a table that was restored without it |
+/// | `RestoreKeys` | holds the keys that a request has supplied |
+/// | `RestoreUpdates`, `Waiter` | commit a restore's state; blocking waits that end when a job is stopped |
+/// | `RestoreRows` | the rows of the two tables in `system_views` |
+///
+/// Statements, jobs and the supervisor block, each on its own thread. At most two jobs of a node write at a time.
+///
+/// # A restore
+///
+/// 1. The source lists the *parts* of the table: SSTables and commit log chunks of each of its replicas, and the writes
+///    that complete its transactions.
+/// 2. The table gets a [io.helenus.engine.schema.TableRestore] in status `RUNNING`. A new table has a new id, so no hint,
+///    Paxos state or batchlog entry of the source applies to it. Until the status is `COMPLETED`, compaction purges none
+///    of its tombstones, and all nodes refuse statements on it, unless the restore is a merge that leaves it in service.
+/// 3. Each node writes the rows of its natural and pending ranges to its own replica, with the original timestamps.
+///    Storage merges them, so the order does not matter and writing a part twice changes nothing. The writes go through
+///    the commit log, so they update indexes and views and are themselves archived.
+/// 4. Each node fsyncs and commits its *share*, a checkpoint with a hash of its ranges, periodically and at the end. It
+///    resumes there after a restart. A ring change invalidates the shares of the nodes whose ranges it changes, and those
+///    nodes restore what they have gained.
+/// 5. When all live nodes are done and every range has a natural replica that is done, the one with the lowest host id
+///    records the feed's `load` event and commits `COMPLETED`. The same change lists all other nodes as *lagging*.
+/// 6. A lagging node marks the table's whole ring as missing before it publishes that schema, streams the rows from the
+///    other replicas, and removes itself from the list.
+///
+/// A restore exists only as that state in the schema: dropping the table stops it, and truncating the table fails a merge.
+///
+/// Below feature level 6 there are no shares. The node that received the statement writes all rows to all replicas, and
+/// if it leaves the cluster, the node with the lowest host id takes over.
+///
+/// # Messages
+///
+/// `RESTORE_KEYS` (internode version 7) is one-way: the u128 id of the table, then 32 bytes for each key.
+@NullMarked
+package io.helenus.engine.backup.restore;
+
+import org.jspecify.annotations.NullMarked;

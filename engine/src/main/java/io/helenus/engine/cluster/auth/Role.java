@@ -1,0 +1,122 @@
+package io.helenus.engine.cluster.auth;
+
+import java.util.Collections;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// A role, without what it inherits. Its sets and its map are sorted.
+///
+/// @param id assigned by the catalog; a role that is dropped and created again has a new one
+/// @param passwordHash a bcrypt hash; null if the role has no password
+/// @param datacenters the data centres that the role may use; empty for all
+/// @param cidrGroups the CIDR groups that the role may connect from; empty for any address
+/// @param memberOf the roles that were granted to this one
+/// @param grants the permissions that were granted to this role
+public record Role(
+        String name,
+        long id,
+        @Nullable String passwordHash,
+        boolean canLogin,
+        boolean superuser,
+        Set<String> datacenters,
+        Set<String> cidrGroups,
+        Set<String> memberOf,
+        Map<Resource, Set<Permission>> grants) {
+    public Role {
+        datacenters = Collections.unmodifiableSet(new TreeSet<>(datacenters));
+        cidrGroups = Collections.unmodifiableSet(new TreeSet<>(cidrGroups));
+        memberOf = Collections.unmodifiableSet(new TreeSet<>(memberOf));
+        grants = Collections.unmodifiableMap(new TreeMap<>(grants));
+    }
+
+    /// A role without a password or any permission, which cannot log in.
+    public static Role named(String name) {
+        return new Role(name, 0, null, false, false, Set.of(), Set.of(), Set.of(), Map.of());
+    }
+
+    public Role withPasswordHash(@Nullable String value) {
+        return new Role(
+                name, id, value, canLogin, superuser, datacenters, cidrGroups, memberOf, grants);
+    }
+
+    public Role withLogin(boolean value) {
+        return new Role(
+                name,
+                id,
+                passwordHash,
+                value,
+                superuser,
+                datacenters,
+                cidrGroups,
+                memberOf,
+                grants);
+    }
+
+    public Role withSuperuser(boolean value) {
+        return new Role(
+                name, id, passwordHash, canLogin, value, datacenters, cidrGroups, memberOf, grants);
+    }
+
+    public Role withDatacenters(Set<String> value) {
+        return new Role(
+                name, id, passwordHash, canLogin, superuser, value, cidrGroups, memberOf, grants);
+    }
+
+    public Role withCidrGroups(Set<String> value) {
+        return new Role(
+                name, id, passwordHash, canLogin, superuser, datacenters, value, memberOf, grants);
+    }
+
+    Role withId(long value) {
+        return new Role(
+                name,
+                value,
+                passwordHash,
+                canLogin,
+                superuser,
+                datacenters,
+                cidrGroups,
+                memberOf,
+                grants);
+    }
+
+    Role withMemberOf(Set<String> value) {
+        return new Role(
+                name,
+                id,
+                passwordHash,
+                canLogin,
+                superuser,
+                datacenters,
+                cidrGroups,
+                value,
+                grants);
+    }
+
+    Role withGrants(Map<Resource, Set<Permission>> value) {
+        return new Role(
+                name,
+                id,
+                passwordHash,
+                canLogin,
+                superuser,
+                datacenters,
+                cidrGroups,
+                memberOf,
+                value);
+    }
+
+    /// The permissions that were granted to this role on exactly this resource.
+    public Set<Permission> grantedOn(Resource resource) {
+        return grants.getOrDefault(resource, Set.of());
+    }
+
+    /// Leaves out the password hash, so that it reaches no log.
+    @Override
+    public String toString() {
+        return "role " + name;
+    }
+}

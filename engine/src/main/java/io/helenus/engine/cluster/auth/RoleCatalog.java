@@ -1,0 +1,173 @@
+package io.helenus.engine.cluster.auth;
+
+import io.helenus.engine.schema.Schema;
+import java.net.InetAddress;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/// All roles, certificate identities, CIDR groups and service levels of a cluster at one epoch. Immutable. A metadata change that does
+/// not affect it keeps the same instance, so callers may cache by identity.
+public final class RoleCatalog {
+    public static final RoleCatalog EMPTY =
+            new RoleCatalog(0, Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
+
+    /// The limit for the name of a role, an identity, a CIDR group or an MBean, in UTF-8.
+    public static final int NAME_BYTES_MAX = 2048;
+
+    private final long lastId;
+    private final SortedMap<String, Role> roles;
+    private final SortedMap<String, String> identities;
+    private final SortedMap<String, List<Cidr>> cidrGroups;
+    private final SortedMap<String, ServiceLevel> serviceLevels;
+    private final SortedMap<String, String> attachments;
+    private final Map<String, RoleAccess> accessByRole = new ConcurrentHashMap<>();
+
+    public RoleCatalog(
+            long lastId,
+            Map<String, Role> roles,
+            Map<String, String> identities,
+            Map<String, List<Cidr>> cidrGroups,
+            Map<String, ServiceLevel> serviceLevels,
+            Map<String, String> attachments) {
+        this.lastId = lastId;
+        this.roles = Collections.unmodifiableSortedMap(new TreeMap<>(roles));
+        this.identities = Collections.unmodifiableSortedMap(new TreeMap<>(identities));
+        this.cidrGroups = Collections.unmodifiableSortedMap(new TreeMap<>(cidrGroups));
+        this.serviceLevels = Collections.unmodifiableSortedMap(new TreeMap<>(serviceLevels));
+        this.attachments = Collections.unmodifiableSortedMap(new TreeMap<>(attachments));
+    }
+
+    /// The id of the role that was created last; 0 if there has never been one.
+    public long lastId() {
+        return lastId;
+    }
+
+    /// Whether there is no role.
+    public boolean isEmpty() {
+        return roles.isEmpty();
+    }
+
+    public SortedMap<String, Role> roles() {
+        return roles;
+    }
+
+    public @Nullable Role role(String name) {
+        return roles.get(name);
+    }
+
+    /// Role names by certificate identity.
+    public SortedMap<String, String> identities() {
+        return identities;
+    }
+
+    public @Nullable String roleOfIdentity(String identity) {
+        return identities.get(identity);
+    }
+
+    public SortedMap<String, List<Cidr>> cidrGroups() {
+        return cidrGroups;
+    }
+
+    /// By name, without the default level.
+    public SortedMap<String, ServiceLevel> serviceLevels() {
+        return serviceLevels;
+    }
+
+    /// The names of service levels, by the role that they are attached to.
+    public SortedMap<String, String> attachments() {
+        return attachments;
+    }
+
+    /// The effective permissions of a role. A role that does not exist has none.
+    public RoleAccess access(String name) {
+        RoleAccess known = accessByRole.get(name);
+        if (known != null) {
+            return known;
+        }
+        Role role = roles.get(name);
+        if (role == null) {
+            return RoleAccess.NONE;
+        }
+        SortedMap<String, Role> inherited = withInherited(name);
+        List<ServiceLevel> levels =
+                inherited.keySet().stream()
+                        .map(each -> attachments.get(each))
+                        .filter(Objects::nonNull)
+                        .map(each -> serviceLevels.get(each))
+                        .toList();
+        RoleAccess access =
+                new RoleAccess(
+                        role.canLogin(), inherited.values(), EffectiveServiceLevel.of(levels));
+        accessByRole.put(name, access);
+        return access;
+    }
+
+    /// A role and all roles that it is a member of, directly or not; empty if it does not exist.
+    public SortedMap<String, Role> withInherited(String name) {
+        SortedMap<String, Role> found = new TreeMap<>();
+        Deque<String> pending = new ArrayDeque<>(List.of(name));
+        while (!pending.isEmpty()) {
+            Role role = roles.get(pending.remove());
+            if (role != null && found.put(role.name(), role) == null) {
+                pending.addAll(role.memberOf());
+            }
+        }
+        return found;
+    }
+
+    /// The groups that have the most specific CIDR containing an address.
+    public SortedSet<String> cidrGroupsOf(InetAddress address) {
+        SortedSet<String> groups = new TreeSet<>();
+        int longest = -1;
+        for (Map.Entry<String, List<Cidr>> group : cidrGroups.entrySet()) {
+            for (Cidr cidr : group.getValue()) {
+                if (cidr.prefixLength() >= longest && cidr.contains(address)) {
+                    if (cidr.prefixLength() > longest) {
+                        groups.clear();
+                        longest = cidr.prefixLength();
+                    }
+                    groups.add(group.getKey());
+                }
+            }
+        }
+        return groups;
+    }
+
+    /// @throws IllegalArgumentException if a change names a role that does not exist
+    public RoleCatalog apply(Collection<? extends RoleChange> changes) {
+        CatalogEdit edit = new CatalogEdit(this);
+        changes.forEach(edit::apply);
+        return edit.toCatalog();
+    }
+
+    /// Removes the grants on keyspaces, tables and functions that a schema change has dropped, so that a new object of
+    /// the same name does not inherit them. Returns this instance if there are none.
+    public RoleCatalog withoutDropped(Schema before, Schema after) {
+        // The system tables depend on the release, so a resource that neither schema has is kept.
+        SortedSet<Resource> dropped = new TreeSet<>();
+        for (Role role : roles.values()) {
+            for (Resource resource : role.grants().keySet()) {
+                if (!resource.existsIn(after) && resource.existsIn(before)) {
+                    dropped.add(resource);
+                }
+            }
+        }
+        if (dropped.isEmpty()) {
+            return this;
+        }
+        CatalogEdit edit = new CatalogEdit(this);
+        edit.revokeAllOn(dropped);
+        return edit.toCatalog();
+    }
+}

@@ -1,0 +1,166 @@
+package io.helenus.engine.cluster.auth.service;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlanner;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.RoleCodec;
+import io.helenus.engine.cluster.auth.RoleCatalog;
+import io.helenus.engine.cluster.auth.RoleChange;
+import io.helenus.engine.cluster.auth.Roles;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.proposal.StatementProposer;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Serves the role catalog of the cluster state, and proposes changes of it to the metadata log. Any thread.
+public final class RoleService implements Roles {
+    private static final Duration MAJORITY_WAIT = Duration.ofMillis(1_500);
+    private static final long POLL_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+
+    /// Longer than the failure detector needs to mark a silent node down, which is about 20 s by default.
+    private static final long CONFIRMATION_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    /// The catalog travels in every snapshot of the cluster state.
+    private static final int CATALOG_BYTES_MAX = 16 << 20;
+
+    private final ClusterMetadata metadata;
+    private final StatementProposer proposer;
+    private final Timer timer;
+    private final LongSupplier nanoTime;
+
+    public RoleService(ClusterMetadata metadata, Timer timer, LongSupplier nanoTime) {
+        this.metadata = metadata;
+        proposer =
+                new StatementProposer(
+                        metadata,
+                        MAJORITY_WAIT,
+                        "The roles were not changed",
+                        "It is not known whether the roles were changed, and they may be changed later: %s. Repeat the statement");
+        this.timer = timer;
+        this.nanoTime = nanoTime;
+    }
+
+    @Override
+    public RoleCatalog catalog() {
+        return metadata.roles();
+    }
+
+    /// The data centres that have nodes.
+    public Set<String> datacenters() {
+        return metadata.state().nodes().values().stream()
+                .map(node -> node.location().dataCenter())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public CompletionStage<List<String>> change(Function<RoleCatalog, List<RoleChange>> planner) {
+        Proposal proposal = new Proposal(planner);
+        // A statement that changes nothing may be the retry of a revocation that some node has not
+        // applied yet.
+        return proposer.propose(proposal)
+                .thenCompose(result ->
+                        result.changed() && proposal.revokesNothing
+                                ? proposer.awaitAcknowledgements(result.epoch(), "the change")
+                                : confirm(result.epoch()));
+    }
+
+    /// Plans the changes again for each state that they are tried on.
+    private static final class Proposal implements ClusterPlanner {
+        private final Function<RoleCatalog, List<RoleChange>> planner;
+        private volatile boolean revokesNothing;
+
+        Proposal(Function<RoleCatalog, List<RoleChange>> planner) {
+            this.planner = planner;
+        }
+
+        @Override
+        public @Nullable ClusterTransformation plan(ClusterState state) {
+            if (state.featureLevel() < FeatureLevel.THREE) {
+                throw CqlException.invalid(
+                        ("Roles need feature level %d, but the cluster is at level %d: upgrade all"
+                                        + " nodes first")
+                                .formatted(FeatureLevel.THREE, state.featureLevel()));
+            }
+            RoleCatalog catalog = state.roles();
+            List<RoleChange> changes = planner.apply(catalog);
+            if (changes.isEmpty()) {
+                return null;
+            }
+            for (RoleChange change : changes) {
+                // Otherwise a grant that races a DROP would pass to the next object of that name.
+                if (change instanceof RoleChange.Grant grant
+                        && !grant.resource().existsIn(state.schema())) {
+                    throw CqlException.invalid(
+                            "Resource %s doesn't exist".formatted(grant.resource()));
+                }
+            }
+            requireWithinLimit(catalog, changes);
+            revokesNothing = changes.stream().allMatch(change -> revokesNothing(change, catalog));
+            return new ClusterTransformation.ChangeRoles(changes);
+        }
+
+        private static void requireWithinLimit(RoleCatalog catalog, List<RoleChange> changes) {
+            int bytes = RoleCodec.size(catalog.apply(changes));
+            if (bytes > CATALOG_BYTES_MAX && bytes > RoleCodec.size(catalog)) {
+                throw CqlException.invalid(
+                        "Roles and permissions would take %d bytes, the limit is %d"
+                                .formatted(bytes, CATALOG_BYTES_MAX));
+            }
+        }
+
+        private static boolean revokesNothing(RoleChange change, RoleCatalog before) {
+            return switch (change) {
+                case RoleChange.PutRole(var role) -> before.role(role.name()) == null;
+                case RoleChange.Grant _, RoleChange.GrantRole _, RoleChange.PutIdentity _ -> true;
+                case RoleChange.PutServiceLevel _,
+                        RoleChange.DropServiceLevel _,
+                        RoleChange.AttachServiceLevel _,
+                        RoleChange.DetachServiceLevel _ ->
+                        true;
+                default -> false;
+            };
+        }
+    }
+
+    private CompletionStage<List<String>> confirm(long epoch) {
+        CompletableFuture<List<String>> result = new CompletableFuture<>();
+        poll(epoch, nanoTime.getAsLong() + CONFIRMATION_NANOS, result);
+        return result;
+    }
+
+    /// Each poll leaves out the nodes that are marked down by then.
+    private void poll(long epoch, long deadline, CompletableFuture<List<String>> result) {
+        var _ =
+                metadata.agreed(epoch, StatementProposer.ACKNOWLEDGEMENT_NANOS)
+                        .thenAccept(silent -> {
+                            if (silent.isEmpty()) {
+                                result.complete(List.of());
+                            } else if (nanoTime.getAsLong() - deadline < 0) {
+                                timer.after(POLL_PAUSE_NANOS, () -> poll(epoch, deadline, result));
+                            } else {
+                                result.completeExceptionally(unconfirmed(silent));
+                            }
+                        });
+    }
+
+    private static CqlException unconfirmed(List<ClusterNode> silent) {
+        return new CqlException(
+                ErrorCode.SERVER_ERROR,
+                ("The change is committed, but these live nodes have not applied it and may still"
+                                + " allow the old access: %s")
+                        .formatted(silent));
+    }
+}

@@ -1,0 +1,127 @@
+package io.helenus.engine.cluster.messaging;
+
+import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
+
+/// An internode message. Immutable: neither the payload's bytes nor the buffer's position and limit may change after
+/// the message is created.
+///
+/// @param version the [MessagingVersion] that the payload is encoded for; a response has that of its request
+/// @param id of a request, chosen by the requester and repeated in the responses; 0 if no response is expected
+/// @param epoch the metadata epoch that the sender has applied
+/// @param deadlineNanos when the message expires, by the monotonic clock of the node that holds it: the sender's before
+///     it is sent, the receiver's afterwards
+/// @param payload from its position to its limit
+/// @param route of a request for several nodes; null for all other messages
+/// @param back the direct path for a response to the sender; null if there is none
+/// @param serviceLevel the id of the service level that a request is scheduled in, or [#NO_LEVEL]
+public record Message(
+        Verb verb,
+        int version,
+        Kind kind,
+        long id,
+        long epoch,
+        long deadlineNanos,
+        ByteBuffer payload,
+        @Nullable Route route,
+        @Nullable AnswerPath back,
+        int serviceLevel) {
+    public static final int NO_LEVEL = 0;
+
+    /// What is expected of whom.
+    public enum Kind {
+        ONE_WAY(1),
+        REQUEST(2),
+        RESPONSE(3),
+        /// An answer that says why there is no other; the payload is a [RemoteFailure].
+        FAILURE(4);
+
+        private final int number;
+
+        Kind(int number) {
+            this.number = number;
+        }
+
+        public int number() {
+            return number;
+        }
+
+        boolean isAnswer() {
+            return this == RESPONSE || this == FAILURE;
+        }
+    }
+
+    public Message {
+        if (version < MessagingVersion.OLDEST || version > MessagingVersion.CURRENT) {
+            throw new IllegalArgumentException(
+                    "Message version is %d, must be from %d to %d"
+                            .formatted(version, MessagingVersion.OLDEST, MessagingVersion.CURRENT));
+        }
+        boolean answerable = kind != Kind.ONE_WAY;
+        if (answerable != (id != 0)) {
+            throw new IllegalArgumentException("Message %s has id %d".formatted(kind, id));
+        }
+        if (route != null && kind != Kind.REQUEST) {
+            throw new IllegalArgumentException("Message %s has a route".formatted(kind));
+        }
+    }
+
+    /// A message without a service level.
+    public Message(
+            Verb verb,
+            int version,
+            Kind kind,
+            long id,
+            long epoch,
+            long deadlineNanos,
+            ByteBuffer payload,
+            @Nullable Route route,
+            @Nullable AnswerPath back) {
+        this(verb, version, kind, id, epoch, deadlineNanos, payload, route, back, NO_LEVEL);
+    }
+
+    /// A message without a route, with a payload that every supported version can read.
+    public Message(
+            Verb verb, Kind kind, long id, long epoch, long deadlineNanos, ByteBuffer payload) {
+        this(verb, MessagingVersion.OLDEST, kind, id, epoch, deadlineNanos, payload);
+    }
+
+    /// A message without a route.
+    public Message(
+            Verb verb,
+            int version,
+            Kind kind,
+            long id,
+            long epoch,
+            long deadlineNanos,
+            ByteBuffer payload) {
+        this(verb, version, kind, id, epoch, deadlineNanos, payload, null, null);
+    }
+
+    /// One that is meant for several nodes.
+    public Message(
+            Verb verb,
+            Kind kind,
+            long id,
+            long epoch,
+            long deadlineNanos,
+            ByteBuffer payload,
+            Route route) {
+        this(verb, MessagingVersion.OLDEST, kind, id, epoch, deadlineNanos, payload, route, null);
+    }
+
+    /// A view of its own for each caller.
+    @Override
+    public ByteBuffer payload() {
+        return payload.duplicate();
+    }
+
+    public int payloadBytes() {
+        return payload.remaining();
+    }
+
+    /// What is sent after the header, before it is compressed.
+    public int bodyBytes() {
+        return payload.remaining() + (route == null ? 0 : route.bytes());
+    }
+}

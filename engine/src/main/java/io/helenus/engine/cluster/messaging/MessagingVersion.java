@@ -1,0 +1,37 @@
+package io.helenus.engine.cluster.messaging;
+
+/// The versions of the internode protocol. Two nodes use the lower of their newest versions; the package
+/// documentation explains how a change to a message is gated on it.
+public final class MessagingVersion {
+    /// The first released version.
+    public static final int V2 = 2;
+
+    /// Adds the version of each payload to its frame.
+    public static final int V3 = 3;
+
+    /// Adds the origin of a write to its payload, and SSTable streaming.
+    public static final int V4 = 4;
+
+    /// Adds the selected columns to a read, and the verbs of backups.
+    public static final int V5 = 5;
+
+    /// Adds the verbs of change feeds, transactions and siblings.
+    public static final int V6 = 6;
+
+    /// Adds the messages of feature level 6.
+    public static final int V7 = 7;
+
+    /// The oldest version that this release supports.
+    public static final int OLDEST = V2;
+
+    /// The newest version that this release supports.
+    public static final int CURRENT = V7;
+
+    private MessagingVersion() {}
+
+    /// Why a message is not sent on a connection that has negotiated an older version.
+    public static String tooNew(Message message, int negotiated) {
+        return "%s is encoded for internode version %d, but the peer supports only version %d"
+                .formatted(message.verb(), message.version(), negotiated);
+    }
+}

@@ -1,0 +1,626 @@
+package io.helenus.engine.cluster.messaging;
+
+import io.helenus.engine.cluster.messaging.PendingRequests.Pending;
+import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Implements requests and responses over a [MessageTransport]. It dispatches incoming messages to their handlers, and
+/// calls each request's callback exactly once, with the response or a failure. Any thread.
+public final class Messenger implements MessageTransport.Receiver, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Messenger.class);
+
+    private static final RequestFailure CLOSED =
+            new RequestFailure(RequestFailure.Reason.CLOSED, 0, "this node is shutting down");
+
+    /// @param executor null where messages arrive
+    private record Registered(@Nullable Executor executor, MessageHandler handler) {}
+
+    private final MessageTransport transport;
+    private final LongSupplier nanoTime;
+    private final Timer timer;
+    private final LongSupplier epoch;
+    private final Predicate<Endpoint> members;
+    private final LogLimiter logged;
+    private final AtomicLong lastId;
+    private final PendingRequests pending;
+    private final AtomicReferenceArray<@Nullable Registered> handlers =
+            new AtomicReferenceArray<>(Verb.values().length);
+    private final VerbCounters counters = new VerbCounters();
+    private final LongAdder expired = new LongAdder();
+    private final LongAdder timedOut = new LongAdder();
+    private final ConcurrentMap<Endpoint, Long> epochs = new ConcurrentHashMap<>();
+    private volatile Consumer<Endpoint> nobodyThere = _ -> {};
+    private volatile @Nullable MessageScheduler scheduler;
+    private volatile boolean closed;
+
+    /// One that passes messages on to whomever the transport can reach.
+    public Messenger(
+            MessageTransport transport,
+            LongSupplier nanoTime,
+            Timer timer,
+            LongSupplier epoch,
+            RandomGenerator random) {
+        this(transport, nanoTime, timer, epoch, _ -> true, random);
+    }
+
+    /// @param epoch up to which this node has applied the metadata log: every message says it
+    /// @param members whether a node is one of the cluster: only to those messages are passed on
+    /// @param random for the first id, so that answers to an earlier life of this node are told apart
+    public Messenger(
+            MessageTransport transport,
+            LongSupplier nanoTime,
+            Timer timer,
+            LongSupplier epoch,
+            Predicate<Endpoint> members,
+            RandomGenerator random) {
+        this.transport = transport;
+        this.nanoTime = nanoTime;
+        this.timer = timer;
+        this.epoch = epoch;
+        this.members = members;
+        logged = new LogLimiter(nanoTime);
+        lastId = new AtomicLong(random.nextLong());
+        pending = new PendingRequests(nanoTime, timer, this::timedOut);
+    }
+
+    /// Takes messages from now on. What has no handler then is refused, so register them before.
+    public void start() {
+        transport.start(this);
+    }
+
+    public Endpoint self() {
+        return transport.self();
+    }
+
+    /// Tags and schedules requests by service level from now on.
+    public void scheduleWith(MessageScheduler levels) {
+        scheduler = levels;
+    }
+
+    /// Names who is told, on any thread, when nothing listens at a node's address.
+    public void whenNobodyIsThere(Consumer<Endpoint> told) {
+        nobodyThere = told;
+    }
+
+    /// The process has exited, so the requests that it had received fail now instead of timing out.
+    @Override
+    public void onNobodyThere(Endpoint endpoint) {
+        nobodyThere.accept(endpoint);
+        RequestFailure exited =
+                new RequestFailure(
+                        RequestFailure.Reason.CONNECTION_LOST, 0, endpoint + " has stopped");
+        pending.drain(endpoint::equals, request -> fail(request, exited));
+    }
+
+    /// Names the one handler of a verb.
+    public void register(Verb verb, Executor executor, MessageHandler handler) {
+        register(verb, new Registered(executor, handler));
+    }
+
+    /// Names the one handler of a verb. It runs where messages arrive: on the event loop of a connection,
+    /// several at a time, so it must not block. Nothing is cheaper.
+    public void register(Verb verb, MessageHandler handler) {
+        register(verb, new Registered(null, handler));
+    }
+
+    private void register(Verb verb, Registered registered) {
+        if (verb == Verb.UNKNOWN || !handlers.compareAndSet(verb.ordinal(), null, registered)) {
+            throw new IllegalStateException(verb + " already has a handler, or cannot have one");
+        }
+    }
+
+    /// The newest [MessagingVersion] that a payload for this peer may be encoded for. Read it once, and
+    /// pass the same value to the codec and to the method that sends.
+    public int versionOf(Endpoint peer) {
+        return transport.versionOf(peer);
+    }
+
+    /// Refuses peers that do not support this [MessagingVersion] from now on.
+    public void requireVersion(int oldest) {
+        transport.requireVersion(oldest);
+    }
+
+    /// Sends a message that expects no answer; it may be lost.
+    public void send(Endpoint to, Verb verb, ByteBuffer payload) {
+        send(to, verb, MessagingVersion.OLDEST, payload);
+    }
+
+    /// Sends a one-way message whose payload is encoded for `version`.
+    public void send(Endpoint to, Verb verb, int version, ByteBuffer payload) {
+        if (!closed) {
+            long deadline = nanoTime.getAsLong() + verb.lifeNanos();
+            send(to, verb, version, Message.Kind.ONE_WAY, 0, deadline, payload);
+        }
+    }
+
+    /// Sends a request.
+    ///
+    /// @param timeoutNanos after which it has failed; it is not even begun by a node that gets it
+    ///     later than that
+    /// @param executor runs the handler
+    public void request(
+            Endpoint to,
+            Verb verb,
+            ByteBuffer payload,
+            long timeoutNanos,
+            Executor executor,
+            ResponseHandler handler) {
+        requestOne(to, verb, MessagingVersion.OLDEST, payload, timeoutNanos, executor, handler);
+    }
+
+    /// Sends a request whose handler runs where its answer arrives, on an event loop, or where its
+    /// failure is noticed: it must not block. Nothing is cheaper.
+    public void request(
+            Endpoint to,
+            Verb verb,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        requestOne(to, verb, MessagingVersion.OLDEST, payload, timeoutNanos, null, handler);
+    }
+
+    /// Sends a request whose payload is encoded for `version`, as its response will be. The handler must
+    /// not block.
+    public void request(
+            Endpoint to,
+            Verb verb,
+            int version,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        requestOne(to, verb, version, payload, timeoutNanos, null, handler);
+    }
+
+    private void requestOne(
+            Endpoint to,
+            Verb verb,
+            int version,
+            ByteBuffer payload,
+            long timeoutNanos,
+            @Nullable Executor executor,
+            ResponseHandler handler) {
+        long id = nextIds(1);
+        long deadline = nanoTime.getAsLong() + timeoutNanos;
+        int level = currentLevel(verb);
+        pending.add(new Pending(id, deadline, to, verb, executor, inLevel(level, handler)));
+        if (closed) {
+            timer.after(0, () -> failClosed(id)); // not within this call
+            return;
+        }
+        post(
+                to,
+                new Message(
+                        verb,
+                        version,
+                        Message.Kind.REQUEST,
+                        id,
+                        epoch.getAsLong(),
+                        deadline,
+                        payload,
+                        null,
+                        null,
+                        level));
+    }
+
+    private int currentLevel(Verb verb) {
+        MessageScheduler levels = scheduler;
+        return levels == null || verb.urgent() ? Message.NO_LEVEL : levels.currentLevel();
+    }
+
+    private ResponseHandler inLevel(int level, ResponseHandler handler) {
+        MessageScheduler levels = level == Message.NO_LEVEL ? null : scheduler;
+        return levels == null ? handler : levels.inCurrentLevel(handler);
+    }
+
+    /// Sends one request to several nodes with one message: the first node forwards it to the others, and
+    /// each responds to this one. Worth it where the others are near the first and far from here.
+    ///
+    /// @param nodes at most [Route#NODES_MAX], none of them twice; the list must not change afterwards
+    /// @param payload of an idempotent request, as a node may get it twice
+    /// @param handler hears from each node once; runs where answers arrive, as for a request to one node,
+    ///     possibly for several at the same time
+    /// @return for the caller to bypass a forwarder that is slow; one that fails is bypassed anyway
+    public ForwardedRequest requestByWayOfFirst(
+            List<Endpoint> nodes,
+            Verb verb,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        return requestByWayOfFirst(
+                nodes, verb, MessagingVersion.OLDEST, payload, timeoutNanos, handler);
+    }
+
+    /// Sends a forwarded request whose payload is encoded for `version`, which all of the nodes must support.
+    public ForwardedRequest requestByWayOfFirst(
+            List<Endpoint> nodes,
+            Verb verb,
+            int version,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        int count = nodes.size();
+        long id = nextIds(count);
+        long deadline = nanoTime.getAsLong() + timeoutNanos;
+        int level = currentLevel(verb);
+        Message message =
+                new Message(
+                        verb,
+                        version,
+                        Message.Kind.REQUEST,
+                        id,
+                        epoch.getAsLong(),
+                        deadline,
+                        payload,
+                        count == 1 ? null : new Route.Onward(nodes.subList(1, count)),
+                        null,
+                        level);
+        ForwardedRequest request =
+                new ForwardedRequest(nodes, message, inLevel(level, handler), this::post);
+        for (int i = 0; i < count; i++) {
+            pending.add(new Pending(id + i, deadline, nodes.get(i), verb, null, request));
+        }
+        if (closed) {
+            timer.after(
+                    0,
+                    () -> {
+                        for (int i = 0; i < count; i++) {
+                            failClosed(id + i);
+                        }
+                    });
+        } else {
+            post(nodes.getFirst(), message);
+        }
+        return request;
+    }
+
+    /// Answers a request with a payload that is encoded for the request's version.
+    public void respond(Endpoint to, Message request, ByteBuffer payload) {
+        answer(to, request, Message.Kind.RESPONSE, payload);
+    }
+
+    /// Answers a request by saying why it failed.
+    ///
+    /// @param code of the verb's own, from 256 to 65535
+    public void fail(Endpoint to, Message request, int code, String text) {
+        if (code < RemoteFailure.OWN_MIN || code > RemoteFailure.CODE_MAX) {
+            throw new IllegalArgumentException(
+                    "Code is %d, must be from %d to %d"
+                            .formatted(code, RemoteFailure.OWN_MIN, RemoteFailure.CODE_MAX));
+        }
+        failWith(to, request, code, text);
+    }
+
+    /// Refuses a request because this node is overloaded, and counts it as dropped. The sender sees
+    /// [RequestFailure.Reason#REMOTE_OVERLOADED].
+    public void reject(Endpoint to, Message request) {
+        counters.dropped(request.verb());
+        refuse(to, request, RemoteFailure.OVERLOADED, "the replica is overloaded");
+    }
+
+    private void failWith(Endpoint to, Message request, int code, String text) {
+        answer(to, request, Message.Kind.FAILURE, new RemoteFailure(code, text).encode());
+    }
+
+    private void answer(Endpoint to, Message request, Message.Kind kind, ByteBuffer payload) {
+        if (request.kind() != Message.Kind.REQUEST) {
+            throw new IllegalArgumentException(
+                    "A %s message of verb %s expects no response"
+                            .formatted(request.kind(), request.verb()));
+        }
+        Message answer =
+                new Message(
+                        request.verb(),
+                        request.version(),
+                        kind,
+                        request.id(),
+                        epoch.getAsLong(),
+                        request.deadlineNanos(),
+                        payload);
+        boolean passedOn = request.route() instanceof Route.PassedOn; // by a third node
+        AnswerPath back = passedOn ? null : request.back();
+        if (back != null && back.answer(answer)) {
+            counters.sent(answer.verb());
+        } else {
+            post(to, answer);
+        }
+    }
+
+    private void send(
+            Endpoint to,
+            Verb verb,
+            int version,
+            Message.Kind kind,
+            long id,
+            long deadlineNanos,
+            ByteBuffer payload) {
+        post(to, new Message(verb, version, kind, id, epoch.getAsLong(), deadlineNanos, payload));
+    }
+
+    private void post(Endpoint to, Message message) {
+        counters.sent(message.verb());
+        transport.send(to, message);
+    }
+
+    /// The first of so many ids in a row, none of which is 0.
+    private long nextIds(int count) {
+        while (true) {
+            long first = lastId.getAndAdd(count) + 1;
+            if (first > 0 || first + count <= 0) {
+                return first;
+            }
+        }
+    }
+
+    @Override
+    public void onMessage(Endpoint sender, Message message, Runnable done) {
+        counters.received(message.verb());
+        if (message.kind().isAnswer()) {
+            heard(sender, message.epoch());
+            onAnswer(sender, message, done);
+            return;
+        }
+        Endpoint from = sender;
+        switch (message.route()) {
+            case null -> {}
+            case Route.Onward onward -> passOn(from, message, onward.nodes());
+            case Route.PassedOn passedOn -> {
+                from = passedOn.asker();
+                if (!members.test(from)) {
+                    LOG.debug(
+                            "{} forwarded a message from {}, which is not a cluster member",
+                            sender,
+                            from);
+                    done.run();
+                    return;
+                }
+            }
+        }
+        heard(from, message.epoch());
+        Registered registered = handlers.get(message.verb().ordinal());
+        if (registered == null) {
+            done.run();
+            refuse(from, message, RemoteFailure.UNKNOWN_VERB, "the peer does not know this verb");
+            return;
+        }
+        Executor executor = registered.executor();
+        if (executor == null) {
+            handleHere(registered.handler(), from, message, done);
+            return;
+        }
+        Endpoint asker = from;
+        try {
+            executor.execute(() -> handleLater(registered.handler(), asker, message, done));
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Rejecting {} from {}: the queue is full", message.verb(), from, e);
+            done.run();
+            refuse(from, message, RemoteFailure.OVERLOADED, "the peer's request queue is full");
+        }
+    }
+
+    /// Sends a request to the others that it is meant for, who answer `asker`.
+    private void passOn(Endpoint asker, Message message, List<Endpoint> nodes) {
+        Route route = new Route.PassedOn(asker);
+        long id = message.id();
+        for (Endpoint node : nodes) {
+            id++;
+            if (id == 0 || !members.test(node)) {
+                LOG.debug(
+                        "{} asked to forward a message to {}, which is not a cluster member",
+                        asker,
+                        node);
+                continue;
+            }
+            post(node, ForwardedRequest.copy(message, id, route));
+        }
+    }
+
+    private void heard(Endpoint from, long epochThere) {
+        Long known = epochs.get(from);
+        if (known == null || known < epochThere) {
+            epochs.merge(from, epochThere, Math::max); // they may overtake each other
+        }
+    }
+
+    /// Up to which a node has applied the metadata log, at least; 0 if it has said nothing yet.
+    public long epochOf(Endpoint node) {
+        return epochs.getOrDefault(node, 0L);
+    }
+
+    private void refuse(Endpoint from, Message message, int code, String text) {
+        if (message.kind() == Message.Kind.REQUEST && !closed) {
+            failWith(from, message, code, text);
+        }
+    }
+
+    /// The scheduler bounds the requests that it queues, so they count as handled for the transport.
+    private void handleHere(MessageHandler handler, Endpoint from, Message message, Runnable done) {
+        MessageScheduler levels = message.serviceLevel() == Message.NO_LEVEL ? null : scheduler;
+        if (levels == null) {
+            handle(handler, from, message, done);
+            return;
+        }
+        done.run();
+        if (!levels.schedule(message, () -> handleScheduled(handler, from, message))) {
+            reject(from, message);
+        }
+    }
+
+    private void handleScheduled(MessageHandler handler, Endpoint from, Message message) {
+        if (!closed) { // storage may be closed as well
+            handleLater(handler, from, message, () -> {});
+        }
+    }
+
+    private void handleLater(
+            MessageHandler handler, Endpoint from, Message message, Runnable done) {
+        if (message.deadlineNanos() - nanoTime.getAsLong() < 0) {
+            counters.dropped(message.verb());
+            expired.increment(); // whoever sent it does not wait any more
+            done.run();
+        } else {
+            handle(handler, from, message, done);
+        }
+    }
+
+    private void handle(MessageHandler handler, Endpoint from, Message message, Runnable done) {
+        try {
+            handler.onMessage(from, message);
+        } catch (RuntimeException e) {
+            LOG.error("{} of {} failed", message.verb(), from, e);
+            refuse(from, message, RemoteFailure.FAILED, e.toString());
+        } finally {
+            done.run();
+        }
+    }
+
+    private void onAnswer(Endpoint from, Message message, Runnable done) {
+        Pending request = pending.remove(message.id(), from);
+        if (request == null) {
+            done.run(); // too late, twice, or of somebody who was not asked
+            return;
+        }
+        Executor executor = request.executor();
+        if (executor == null) {
+            deliver(request, from, message, done);
+            return;
+        }
+        try {
+            executor.execute(() -> deliver(request, from, message, done));
+        } catch (RejectedExecutionException e) {
+            LOG.warn("Cannot dispatch the response from {} to {}", from, request.verb(), e);
+            done.run();
+        }
+    }
+
+    private static void deliver(Pending request, Endpoint from, Message message, Runnable done) {
+        try {
+            deliver(request, from, message);
+        } catch (RuntimeException e) {
+            LOG.error("The handler of the response from {} to {} failed", from, request.verb(), e);
+        } finally {
+            done.run();
+        }
+    }
+
+    private static void deliver(Pending request, Endpoint from, Message message) {
+        if (message.kind() == Message.Kind.RESPONSE) {
+            request.handler().onResponse(from, message);
+            return;
+        }
+        RemoteFailure failure = RemoteFailure.decode(message.payload());
+        request.handler().onFailure(from, failure.toRequestFailure());
+    }
+
+    @Override
+    public void onExpired(Verb verb) {
+        counters.dropped(verb);
+    }
+
+    @Override
+    public void onDropped(
+            Endpoint to, Message message, MessageTransport.DropReason reason, String text) {
+        counters.dropped(message.verb());
+        if (message.kind() == Message.Kind.RESPONSE
+                && reason == MessageTransport.DropReason.TOO_LARGE) {
+            failInstead(to, message, "the response is too large to be sent: " + text);
+            return;
+        }
+        if (message.kind() != Message.Kind.REQUEST || message.route() instanceof Route.PassedOn) {
+            return; // nobody here waits for an answer
+        }
+        fail(pending.remove(message.id(), to), RequestFailure.of(reason, text));
+    }
+
+    /// Else the node that has asked would wait for its time-out, and never learn why.
+    private void failInstead(Endpoint to, Message response, String text) {
+        if (logged.permits(response.verb() + " " + to)) {
+            LOG.warn("{} of {} fails: {}", response.verb(), to, text);
+        }
+        if (!closed) {
+            send(
+                    to,
+                    response.verb(),
+                    response.version(),
+                    Message.Kind.FAILURE,
+                    response.id(),
+                    response.deadlineNanos(),
+                    new RemoteFailure(RemoteFailure.FAILED, text).encode());
+        }
+    }
+
+    private void timedOut(Pending request) {
+        timedOut.increment();
+        String text = "%s did not respond to %s in time".formatted(request.to(), request.verb());
+        fail(request, new RequestFailure(RequestFailure.Reason.TIMEOUT, 0, text));
+    }
+
+    private static void fail(@Nullable Pending request, RequestFailure failure) {
+        if (request == null) {
+            return;
+        }
+        Executor executor = request.executor();
+        if (executor == null) {
+            tell(request, failure);
+            return;
+        }
+        try {
+            executor.execute(() -> tell(request, failure));
+        } catch (RejectedExecutionException e) {
+            LOG.warn("Cannot dispatch the failure of {} at {}", request.verb(), request.to(), e);
+        }
+    }
+
+    private static void tell(Pending request, RequestFailure failure) {
+        try {
+            request.handler().onFailure(request.to(), failure);
+        } catch (RuntimeException e) {
+            LOG.error("The failure handler of {} failed", request.verb(), e);
+        }
+    }
+
+    /// What was sent, received and dropped of each verb.
+    public List<VerbStatistics> statistics() {
+        return counters.statistics();
+    }
+
+    /// Requests that wait for an answer.
+    public int pendingCount() {
+        return pending.count();
+    }
+
+    /// Requests that got no answer in time.
+    public long timedOutCount() {
+        return timedOut.sum();
+    }
+
+    /// Messages of other nodes that were too old when their turn came.
+    public long expiredCount() {
+        return expired.sum();
+    }
+
+    /// Fails all requests that wait; new ones fail at once. The transport is closed by its owner.
+    @Override
+    public void close() {
+        closed = true;
+        pending.drain(request -> fail(request, CLOSED));
+    }
+
+    private void failClosed(long id) {
+        fail(pending.remove(id), CLOSED);
+    }
+}

@@ -1,0 +1,134 @@
+package io.helenus.engine.cluster.messaging;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// The type of a message. Its number is part of the wire format and never changes; the order of the constants is
+/// irrelevant.
+public enum Verb {
+    /// One of a later release. Nobody handles it, so that who asks is told so.
+    UNKNOWN(0, false, Duration.ofSeconds(10)),
+    /// The exchange of gossip states; payloads are those of
+    /// [io.helenus.gossip.exchange.GossipCodec].
+    GOSSIP(1, true, Duration.ofSeconds(5)),
+    /// How the metadata log is agreed on; one-way, payloads are those of
+    /// [io.helenus.engine.cluster.agreement.AgreementCodec].
+    METADATA(2, true, Duration.ofSeconds(10)),
+    /// A request: i64 epoch; answered with the epoch that the node is at as soon as that is not less.
+    METADATA_EPOCH(3, true, Duration.ofSeconds(10)),
+    /// The recipient's address is registered to another node; one-way, see
+    /// [io.helenus.engine.cluster.identity].
+    ADDRESS_CLAIM(40, true, Duration.ofSeconds(10)),
+    /// Requests to replicas; their payloads and answers are those of [io.helenus.engine.coordinator].
+    READ(4, false, Duration.ofSeconds(10)),
+    WRITE(5, false, Duration.ofSeconds(10)),
+    TRUNCATE(6, false, Duration.ofMinutes(1)),
+    COUNTER(7, false, Duration.ofSeconds(10)),
+    PAXOS(8, false, Duration.ofSeconds(10)),
+    BATCH_LOG(9, false, Duration.ofSeconds(10)),
+    /// A write for a replica that is down.
+    KEEP(11, false, Duration.ofSeconds(10)),
+    /// Another request to a replica, which tells what it does for it.
+    TRACED(10, false, Duration.ofSeconds(10)),
+    /// What [#READ] would answer, in short.
+    READ_DIGEST(12, false, Duration.ofSeconds(10)),
+    /// Since version 6: reads a change log; see [io.helenus.engine.replication.changefeed.read].
+    READ_CHANGES(98, false, Duration.ofSeconds(10)),
+    /// Since version 3: fsync everything acknowledged so far; see `DurabilityBarrier` in the coordinator.
+    SYNC(21, false, Duration.ofMinutes(1)),
+    /// Since version 3: read the system clock; see [io.helenus.engine.cluster.clock].
+    CLOCK(22, true, Duration.ofSeconds(5)),
+    /// Since version 4: SSTable streaming; see [io.helenus.engine.maintenance.streaming].
+    STREAM_PREPARE(70, false, Duration.ofSeconds(20)),
+    STREAM_OPEN(71, false, Duration.ofSeconds(20)),
+    STREAM_READ(72, false, Duration.ofSeconds(20)),
+    STREAM_CLOSE(73, false, Duration.ofSeconds(20)),
+    STREAM_STATUS(74, false, Duration.ofSeconds(10)),
+    /// Since version 4: streaming after a replication change; see [io.helenus.engine.maintenance.topology].
+    FETCH_KEYSPACE(75, false, Duration.ofSeconds(10)),
+    /// Since version 4: a request of a repair session; see [io.helenus.engine.maintenance.repair.merkle].
+    REPAIR(50, false, Duration.ofMinutes(1)),
+    /// Since version 4: the recipient has missed writes; see [io.helenus.engine.maintenance.repair].
+    REPAIR_REQUEST(51, false, Duration.ofSeconds(10)),
+    /// Since version 4: a node's statistics; see [io.helenus.engine.server.console].
+    ADMIN_READ(90, false, Duration.ofSeconds(10)),
+    /// Since version 5: starts and polls a node's part of a backup; see [io.helenus.engine.backup].
+    BACKUP(115, false, Duration.ofSeconds(10)),
+    /// Since version 4: the usage of per-partition rate limits; one-way, see [io.helenus.engine.replication.ratelimit].
+    PARTITION_USAGE(80, false, Duration.ofSeconds(5)),
+    /// Since version 4: what a node has admitted under quotas; one-way, see [io.helenus.engine.cluster.fairness].
+    QUOTA_USAGE(85, false, Duration.ofSeconds(1)),
+    /// Since version 6: the change feed's clocks, horizon and holds; see [io.helenus.engine.replication.changefeed.horizon].
+    CHANGE_CLOCK(94, true, Duration.ofSeconds(10)), // writes of all service levels share it
+    CHANGE_DRAIN(95, false, Duration.ofSeconds(10)),
+    CHANGE_HOLD(96, false, Duration.ofSeconds(10)),
+    CHANGE_STATE(97, false, Duration.ofSeconds(10)),
+    /// Since version 7: fence the writes in flight before a scan; see [io.helenus.engine.replication.changefeed.horizon].
+    CHANGE_FENCE(171, false, Duration.ofSeconds(10)),
+    /// Since version 5: upload the archive up to a moment; see [io.helenus.engine.backup.archive].
+    ARCHIVE_NOW(118, false, Duration.ofSeconds(30)),
+    /// Since version 7: compare the marker of a directory, and unwrap a file's key; see [io.helenus.engine.backup.location].
+    LOCATION_MARKER(141, false, Duration.ofSeconds(5)),
+    UNWRAP_KEY(142, false, Duration.ofSeconds(10)),
+    /// Since version 7: the keys of a restore's source; one-way, see [io.helenus.engine.backup.restore].
+    RESTORE_KEYS(126, false, Duration.ofSeconds(10)),
+    /// Since version 7: whether a node finds the source of a restore; see [io.helenus.engine.backup.restore.cluster].
+    FIND_RESTORE_SOURCE(127, false, Duration.ofSeconds(10)),
+    /// Since version 6: wait for hint and batchlog replay; see [io.helenus.engine.maintenance.activation].
+    DRAIN_WRITES(105, false, Duration.ofSeconds(20)),
+
+    /// Since version 6: a replica assigns the dot of a write; see [io.helenus.engine.replication.siblings.write].
+    SIBLING_LEAD(108, false, Duration.ofSeconds(10)),
+
+    /// A request of [io.helenus.engine.maintenance.topology].
+    FETCH_ROWS(20, false, Duration.ofSeconds(10));
+
+    public static final int NUMBER_MAX = 0xffff;
+
+    private static final Verb[] BY_NUMBER = byNumber();
+
+    private final int number;
+    private final boolean urgent;
+    private final long lifeNanos;
+
+    Verb(int number, boolean urgent, Duration life) {
+        this.number = number;
+        this.urgent = urgent;
+        lifeNanos = life.toNanos();
+    }
+
+    private static Verb[] byNumber() {
+        int highest = 0;
+        for (Verb verb : values()) {
+            highest = Math.max(highest, verb.number);
+        }
+        Verb[] verbs = new Verb[highest + 1];
+        for (Verb verb : values()) {
+            if (verbs[verb.number] != null) {
+                throw new AssertionError(verb + " has the number of " + verbs[verb.number]);
+            }
+            verbs[verb.number] = verb;
+        }
+        return verbs;
+    }
+
+    public int number() {
+        return number;
+    }
+
+    /// Whether its messages and their answers go on the lane that nothing else may hold up.
+    public boolean urgent() {
+        return urgent;
+    }
+
+    /// After which a message that expects no answer is worth nothing.
+    public long lifeNanos() {
+        return lifeNanos;
+    }
+
+    /// [#UNKNOWN] if there is none with this number.
+    public static Verb of(int number) {
+        @Nullable Verb verb = number >= 0 && number < BY_NUMBER.length ? BY_NUMBER[number] : null;
+        return verb == null ? UNKNOWN : verb;
+    }
+}

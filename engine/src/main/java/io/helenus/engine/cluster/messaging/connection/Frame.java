@@ -1,0 +1,227 @@
+package io.helenus.engine.cluster.messaging.connection;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingFormatException;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Route;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import java.nio.ByteBuffer;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/// Encodes and decodes message frames; [io.helenus.engine.cluster.messaging] has the layout. Stateless; any thread.
+final class Frame {
+    static final int LENGTH_AT = 0;
+    static final int PLAIN_AT = LENGTH_AT + Integer.BYTES;
+    static final int VERB_AT = PLAIN_AT + Integer.BYTES;
+    static final int KIND_AT = VERB_AT + Short.BYTES;
+    static final int FLAGS_AT = KIND_AT + 1;
+    static final int ID_AT = FLAGS_AT + 1;
+    static final int EPOCH_AT = ID_AT + Long.BYTES;
+    static final int SENT_AT = EPOCH_AT + Long.BYTES;
+    static final int LIFE_AT = SENT_AT + Long.BYTES;
+    static final int HEADER_CRC_AT = LIFE_AT + Integer.BYTES;
+    static final int HEADER_BYTES = HEADER_CRC_AT + Integer.BYTES;
+
+    /// All but the payload.
+    static final int BYTES = HEADER_BYTES + Integer.BYTES;
+
+    static final int FLAG_LZ4 = 1;
+    static final int FLAG_ROUTE = 2;
+
+    /// The high four bits of the flags are the payload's version minus 2, so a frame of version 2 has none set.
+    private static final int VERSION_SHIFT = 4;
+
+    private static final int FLAGS_MASK = (1 << VERSION_SHIFT) - 1;
+
+    /// The high five bits of the kind are the service level. Levels need feature level 3, so no older peer gets one.
+    private static final int LEVEL_SHIFT = 3;
+
+    private static final int KIND_MASK = (1 << LEVEL_SHIFT) - 1;
+
+    private static final Message.Kind[] KINDS = Message.Kind.values();
+
+    private Frame() {}
+
+    /// A header whose checksum is right.
+    record Header(
+            int length,
+            int plainLength,
+            int verb,
+            int version,
+            Message.Kind kind,
+            int serviceLevel,
+            boolean compressed,
+            boolean routed,
+            long id,
+            long epoch,
+            long sentNanos,
+            long lifeNanos) {}
+
+    /// A frame of its own.
+    static ByteBuf encode(
+            ByteBufAllocator allocator, Message message, boolean compressible, long nowNanos) {
+        ByteBuf out = allocator.buffer(BYTES + message.bodyBytes());
+        encode(out, message, compressible, nowNanos);
+        return out;
+    }
+
+    /// Appends a frame.
+    ///
+    /// @param compressible whether the other side takes compressed payloads on this lane
+    /// @param nowNanos by which the life that is left is told
+    static void encode(ByteBuf out, Message message, boolean compressible, long nowNanos) {
+        int plainLength = message.bodyBytes();
+        Route route = message.route();
+        ByteBuffer compressed = compressible ? compress(message, plainLength) : null;
+        int length = compressed == null ? plainLength : compressed.remaining();
+        int flags = (compressed == null ? 0 : FLAG_LZ4) | (route == null ? 0 : FLAG_ROUTE);
+        long lifeMillis =
+                TimeUnit.NANOSECONDS.toMillis(message.deadlineNanos() - nowNanos + 999_999);
+        int start = out.writerIndex();
+        out.ensureWritable(BYTES + length);
+        out.writeInt(length);
+        out.writeInt(plainLength);
+        out.writeShort(message.verb().number());
+        out.writeByte(message.kind().number() | message.serviceLevel() << LEVEL_SHIFT);
+        out.writeByte(flags | (message.version() - MessagingVersion.V2) << VERSION_SHIFT);
+        out.writeLong(message.id());
+        out.writeLong(message.epoch());
+        out.writeLong(nowNanos);
+        out.writeInt(Math.clamp(lifeMillis, 0, Integer.MAX_VALUE));
+        out.writeInt(crc(out, start, HEADER_CRC_AT));
+        if (compressed != null) {
+            out.writeBytes(compressed);
+        } else {
+            writeBody(out, message);
+        }
+        out.writeInt(crc(out, start + HEADER_BYTES, length));
+    }
+
+    /// Null if it gains nothing.
+    private static @Nullable ByteBuffer compress(Message message, int plainLength) {
+        ByteBuffer plain = message.payload();
+        if (message.route() != null) {
+            byte[] body = new byte[plainLength];
+            writeBody(Unpooled.wrappedBuffer(body).clear(), message);
+            plain = ByteBuffer.wrap(body);
+        }
+        ByteBuffer compressed = PayloadCompression.compress(plain);
+        return compressed.remaining() < plainLength ? compressed : null;
+    }
+
+    private static void writeBody(ByteBuf out, Message message) {
+        Route route = message.route();
+        if (route != null) {
+            route.writeTo(out);
+        }
+        out.writeBytes(message.payload());
+    }
+
+    private static int crc(ByteBuf bytes, int at, int length) {
+        return crc(bytes.internalNioBuffer(at, length));
+    }
+
+    static int crc(ByteBuffer bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return (int) crc.getValue();
+    }
+
+    /// Reads the header at the reader index, which does not move.
+    ///
+    /// @throws MessagingFormatException if it is none
+    static Header header(ByteBuf in, int messageBytesMax) {
+        int at = in.readerIndex();
+        int expected = in.getInt(at + HEADER_CRC_AT);
+        int found = crc(in, at, HEADER_CRC_AT);
+        if (found != expected) {
+            throw new MessagingFormatException(
+                    "the checksum of a header is 0x%08x, expected 0x%08x"
+                            .formatted(found, expected));
+        }
+        int length = in.getInt(at + LENGTH_AT);
+        int plain = in.getInt(at + PLAIN_AT);
+        int flags = in.getUnsignedByte(at + FLAGS_AT);
+        boolean compressed = (flags & FLAG_LZ4) != 0;
+        boolean routed = (flags & FLAG_ROUTE) != 0;
+        int bytesMax = messageBytesMax + (routed ? Route.BYTES_MAX : 0);
+        if (length < 0 || length > bytesMax || plain < 0 || plain > bytesMax) {
+            throw new MessagingFormatException(
+                    "a message of %s bytes (%s before compression), the limit is %d"
+                            .formatted(
+                                    Integer.toUnsignedString(length),
+                                    Integer.toUnsignedString(plain),
+                                    messageBytesMax));
+        }
+        if ((flags & FLAGS_MASK & ~(FLAG_LZ4 | FLAG_ROUTE)) != 0) {
+            throw new MessagingFormatException("unknown flags 0x%02x".formatted(flags));
+        }
+        boolean possible =
+                compressed
+                        ? length < plain && plain <= (long) length * PayloadCompression.RATIO_MAX
+                        : length == plain;
+        if (!possible) {
+            throw new MessagingFormatException(
+                    "a payload of %d bytes cannot be of %d before compression"
+                            .formatted(length, plain));
+        }
+        int kindByte = in.getUnsignedByte(at + KIND_AT);
+        int serviceLevel = kindByte >>> LEVEL_SHIFT;
+        Message.Kind kind = kind(kindByte & KIND_MASK);
+        long id = in.getLong(at + ID_AT);
+        if (kind == null
+                || (kind == Message.Kind.ONE_WAY) != (id == 0)
+                || (serviceLevel != Message.NO_LEVEL && kind != Message.Kind.REQUEST)) {
+            throw new MessagingFormatException("kind %d with id %d".formatted(kindByte, id));
+        }
+        if (routed && kind != Message.Kind.REQUEST) {
+            throw new MessagingFormatException("kind %d with a route".formatted(kind.number()));
+        }
+        return new Header(
+                length,
+                plain,
+                in.getUnsignedShort(at + VERB_AT),
+                MessagingVersion.V2 + (flags >>> VERSION_SHIFT),
+                kind,
+                serviceLevel,
+                compressed,
+                routed,
+                id,
+                in.getLong(at + EPOCH_AT),
+                in.getLong(at + SENT_AT),
+                TimeUnit.MILLISECONDS.toNanos(in.getUnsignedInt(at + LIFE_AT)));
+    }
+
+    private static Message.@Nullable Kind kind(int number) {
+        for (Message.Kind kind : KINDS) {
+            if (kind.number() == number) {
+                return kind;
+            }
+        }
+        return null;
+    }
+
+    /// Reads what comes after a header: a route, if the header says so, and the payload. The reader index
+    /// moves behind the frame.
+    ///
+    /// @throws MessagingFormatException if it is damaged
+    static ByteBuffer body(ByteBuf in, Header header) {
+        in.skipBytes(HEADER_BYTES);
+        byte[] bytes = new byte[header.length()];
+        in.readBytes(bytes);
+        int expected = in.readInt();
+        int found = crc(ByteBuffer.wrap(bytes));
+        if (found != expected) {
+            throw new MessagingFormatException(
+                    "the checksum of a payload of %d bytes is 0x%08x, expected 0x%08x"
+                            .formatted(bytes.length, found, expected));
+        }
+        return header.compressed()
+                ? PayloadCompression.decompress(bytes, header.plainLength())
+                : ByteBuffer.wrap(bytes);
+    }
+}

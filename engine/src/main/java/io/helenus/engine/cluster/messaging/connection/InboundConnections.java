@@ -1,0 +1,112 @@
+package io.helenus.engine.cluster.messaging.connection;
+
+import io.helenus.gossip.Endpoint;
+import io.netty.channel.Channel;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Tracks all connections that this node reads from, whichever side opened them. Any thread.
+final class InboundConnections {
+    private record Key(Endpoint from, Lane lane, int number) {}
+
+    private final TransportShared shared;
+    private final Function<Endpoint, @Nullable Peer> peers;
+    private final ConcurrentMap<Key, InboundConnection> byKey = new ConcurrentHashMap<>();
+    private final Set<InboundConnection> all = ConcurrentHashMap.newKeySet();
+    private final Set<InboundConnection> answering = ConcurrentHashMap.newKeySet();
+    private final Runnable onContact;
+
+    /// @param peers null for one more than there may be
+    /// @param onContact told of each connection that is accepted
+    InboundConnections(
+            TransportShared shared, Function<Endpoint, @Nullable Peer> peers, Runnable onContact) {
+        this.shared = shared;
+        this.peers = peers;
+        this.onContact = onContact;
+    }
+
+    /// A node that connects again has given up the connection that it had before, even if that has not
+    /// been noticed here.
+    ///
+    /// @return null if there are too many
+    @Nullable InboundConnection accept(Handshake.Greeting greeting, int version, Channel channel) {
+        Key key = new Key(greeting.from(), greeting.lane(), greeting.number());
+        InboundConnection before = byKey.get(key);
+        if (before == null && all.size() >= shared.options().inboundConnectionsMax()) {
+            return null;
+        }
+        Peer peer = peers.apply(greeting.from());
+        if (peer == null) {
+            return null;
+        }
+        InboundConnection accepted =
+                new InboundConnection(
+                        shared,
+                        this,
+                        greeting.from(),
+                        greeting.lane(),
+                        version,
+                        channel,
+                        peer.counters(greeting.lane()),
+                        true);
+        all.add(accepted);
+        InboundConnection replaced = byKey.put(key, accepted);
+        var _ = channel.closeFuture().addListener(_ -> closed(key, accepted));
+        if (replaced != null) {
+            replaced.close();
+        }
+        peer.negotiated(version);
+        peer.isBack();
+        onContact.run();
+        return accepted;
+    }
+
+    /// Reads the answers on a connection that this node has made.
+    InboundConnection answers(
+            Endpoint from, Lane lane, int version, Channel channel, LaneCounters counters) {
+        InboundConnection made =
+                new InboundConnection(shared, this, from, lane, version, channel, counters, false);
+        answering.add(made);
+        var _ = channel.closeFuture().addListener(_ -> answering.remove(made));
+        return made;
+    }
+
+    private void closed(Key key, InboundConnection connection) {
+        all.remove(connection);
+        byKey.remove(key, connection);
+    }
+
+    void resumeAll() {
+        all.forEach(InboundConnection::resumeLater);
+        answering.forEach(InboundConnection::resumeLater);
+    }
+
+    /// Ends all of a node.
+    void close(Endpoint from) {
+        for (InboundConnection connection : all) {
+            if (connection.from().equals(from)) {
+                connection.close();
+            }
+        }
+    }
+
+    /// Closes the connections, in both directions, that negotiated an older version.
+    void closeOlderThan(int version) {
+        Stream.concat(all.stream(), answering.stream())
+                .filter(connection -> connection.version() < version)
+                .forEach(InboundConnection::close);
+    }
+
+    /// Ends all, after the answers that there are.
+    void closeAll() {
+        all.forEach(InboundConnection::finish);
+    }
+
+    int count() {
+        return all.size();
+    }
+}

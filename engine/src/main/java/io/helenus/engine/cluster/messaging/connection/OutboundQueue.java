@@ -1,0 +1,272 @@
+package io.helenus.engine.cluster.messaging.connection;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
+import io.helenus.engine.cluster.messaging.MessageTransport.Receiver;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.gossip.Endpoint;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.EventLoop;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The messages queued for one connection. The event loop writes all queued messages as one buffer, with one flush. Any
+/// thread may add messages.
+final class OutboundQueue {
+    private static final Logger LOG = LoggerFactory.getLogger(OutboundQueue.class);
+    private static final int BUFFER_BYTES =
+            64 << 10; // a buffer that has so many is given to the socket
+
+    private final TransportShared shared;
+    private final Endpoint to;
+    private final Lane lane;
+    private final EventLoop loop;
+    private final LaneCounters counters;
+    private final ByteBudget budget;
+    private final Runnable drain;
+    private final Queue<Message> queue = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean woken = new AtomicBoolean();
+
+    // Of the event loop.
+    private long inFlight; // bytes given to the connection and not yet taken by the socket
+    private long progressNanos; // when it last took some
+
+    /// @param budget of what may wait, perhaps shared with other queues
+    /// @param drain is run on the loop when there is something to send; it calls [#write] or
+    ///     [#dropAll], or leaves it
+    OutboundQueue(
+            TransportShared shared,
+            Endpoint to,
+            Lane lane,
+            EventLoop loop,
+            LaneCounters counters,
+            ByteBudget budget,
+            Runnable drain) {
+        this.shared = shared;
+        this.to = to;
+        this.lane = lane;
+        this.loop = loop;
+        this.counters = counters;
+        this.budget = budget;
+        this.drain =
+                () -> {
+                    woken.set(false);
+                    drain.run();
+                };
+    }
+
+    private static long bytes(Message message) {
+        return (long) Frame.BYTES + message.bodyBytes();
+    }
+
+    /// On any thread.
+    void add(Message message) {
+        int limit = shared.options().messageBytesMax();
+        if (message.payloadBytes() > limit) {
+            dropLater(
+                    message,
+                    DropReason.TOO_LARGE,
+                    "a message of %d bytes, the limit is %d"
+                            .formatted(message.payloadBytes(), limit));
+            return;
+        }
+        long bytes = bytes(message);
+        if (!budget.tryTake(bytes)) {
+            dropLater(message, DropReason.QUEUE_FULL, full(to.toString(), budget));
+            return;
+        }
+        if (lane != Lane.URGENT && !shared.outbound().tryTake(bytes)) {
+            boolean _ = budget.giveBack(bytes);
+            dropLater(message, DropReason.QUEUE_FULL, full("all nodes", shared.outbound()));
+            return;
+        }
+        queue.add(message);
+        wake();
+    }
+
+    private static String full(String whose, ByteBudget budget) {
+        return "%d bytes of messages are queued for %s, the limit is %d"
+                .formatted(budget.used(), whose, budget.bytesMax());
+    }
+
+    /// Has the queue looked at soon. On any thread.
+    void wake() {
+        if (!woken.get() && woken.compareAndSet(false, true)) {
+            execute(drain);
+        }
+    }
+
+    /// Nothing happens any more once the loops have ended.
+    void execute(Runnable task) {
+        try {
+            loop.execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The loop of {} has ended", to, e);
+        }
+    }
+
+    /// Counts them one by one.
+    int size() {
+        return queue.size();
+    }
+
+    boolean isEmpty() {
+        return queue.isEmpty();
+    }
+
+    /// Whether the connection has been given something that the socket has not taken yet.
+    boolean isInFlight() {
+        return inFlight > 0;
+    }
+
+    /// Whether it is so for longer than a connection may stand still.
+    boolean isStalled(long nowNanos) {
+        long patience = shared.options().stallTimeout().toNanos();
+        return inFlight > 0 && nowNanos - progressNanos > patience;
+    }
+
+    /// Writes what the connection has room for, and flushes.
+    ///
+    /// @param version negotiated for the connection; messages encoded for a newer one are dropped
+    /// @param everything whether there is room or not
+    void write(Channel target, int version, boolean compress, boolean everything) {
+        boolean wrote = false;
+        long now = shared.nanoTime().getAsLong();
+        while (everything || target.isWritable()) {
+            Buffer buffer = fill(target, version, compress, now);
+            if (buffer == null) {
+                break;
+            }
+            if (inFlight == 0) {
+                progressNanos = now;
+            }
+            inFlight += buffer.bytes;
+            var _ = target.write(buffer.frames).addListener(buffer);
+            wrote = true;
+        }
+        if (wrote) {
+            var _ = target.flush();
+        }
+    }
+
+    /// Messages that go to the socket together, and what becomes of them.
+    private final class Buffer implements ChannelFutureListener {
+        private final ByteBuf frames;
+        private final List<Message> messages = new ArrayList<>(4);
+        private long bytes;
+        private int length;
+
+        Buffer(ByteBuf frames) {
+            this.frames = frames;
+        }
+
+        @Override
+        public void operationComplete(ChannelFuture done) {
+            inFlight -= bytes;
+            if (done.isSuccess()) {
+                if (inFlight > 0) {
+                    progressNanos = shared.nanoTime().getAsLong();
+                }
+                counters.sent.add(messages.size());
+                counters.sentBytes.add(length);
+                giveBack(bytes);
+                return;
+            }
+            for (Message message : messages) {
+                drop(message, DropReason.CONNECTION_LOST, "the connection to %s broke");
+            }
+        }
+    }
+
+    /// Null if nothing waits.
+    private @Nullable Buffer fill(Channel target, int version, boolean compress, long now) {
+        Buffer buffer = null;
+        while (buffer == null || buffer.bytes < BUFFER_BYTES) {
+            Message message = queue.poll();
+            if (message == null) {
+                break;
+            }
+            if (message.deadlineNanos() - now < 0) {
+                drop(message, DropReason.EXPIRED, "it could not be sent to %s in time");
+                continue;
+            }
+            long bytes = bytes(message);
+            if (message.version() > version) { // the peer was rolled back after it was encoded
+                giveBack(bytes);
+                tell(message, DropReason.REFUSED, MessagingVersion.tooNew(message, version));
+                continue;
+            }
+            if (buffer == null) {
+                long expected = Math.clamp(budget.used(), 256, BUFFER_BYTES);
+                int capacity = (int) Math.max(bytes, expected);
+                buffer = new Buffer(target.alloc().directBuffer(capacity));
+            }
+            Frame.encode(buffer.frames, message, compress, now);
+            buffer.messages.add(message);
+            buffer.bytes += bytes;
+        }
+        if (buffer != null) {
+            buffer.length = buffer.frames.readableBytes();
+        }
+        return buffer;
+    }
+
+    private void giveBack(long bytes) {
+        boolean _ = budget.giveBack(bytes);
+        if (lane != Lane.URGENT) {
+            boolean _ = shared.outbound().giveBack(bytes);
+        }
+    }
+
+    /// Drops what is too old.
+    void dropExpired() {
+        long now = shared.nanoTime().getAsLong();
+        queue.removeIf(message -> {
+            boolean expired = message.deadlineNanos() - now < 0;
+            if (expired) {
+                drop(message, DropReason.EXPIRED, "it could not be sent to %s in time");
+            }
+            return expired;
+        });
+    }
+
+    /// Drops what waits now, not what comes meanwhile.
+    void dropAll(DropReason reason, String text) {
+        for (int left = queue.size(); left > 0; left--) {
+            Message message = queue.poll();
+            if (message == null) {
+                return;
+            }
+            giveBack(bytes(message));
+            tell(message, reason, text);
+        }
+    }
+
+    private void drop(Message message, DropReason reason, String format) {
+        giveBack(bytes(message));
+        tell(message, reason, format.formatted(to));
+    }
+
+    /// What was never queued; not within the call that sends.
+    private void dropLater(Message message, DropReason reason, String text) {
+        execute(() -> tell(message, reason, text));
+    }
+
+    private void tell(Message message, DropReason reason, String text) {
+        counters.dropped(reason, bytes(message));
+        Receiver receiver = shared.receiverNow();
+        if (receiver != null) {
+            receiver.onDropped(to, message, reason, text);
+        }
+    }
+}

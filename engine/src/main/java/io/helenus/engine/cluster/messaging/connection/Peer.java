@@ -1,0 +1,120 @@
+package io.helenus.engine.cluster.messaging.connection;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.PeerStatistics;
+import io.helenus.gossip.Endpoint;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The lanes and counters of one remote node. The small lane has a connection per event loop, so that the same loop
+/// writes a request and reads its response. Any thread.
+final class Peer {
+    private final Endpoint endpoint;
+    private final Map<Lane, List<OutboundLane>> lanes = new EnumMap<>(Lane.class);
+    private final Map<Lane, LaneCounters> counters = new EnumMap<>(Lane.class);
+    private final Map<Lane, ByteBudget> budgets = new EnumMap<>(Lane.class);
+    private final OutboundLane[] small; // by loop
+    private volatile int version = MessagingVersion.OLDEST;
+
+    Peer(Endpoint endpoint, TransportShared shared, Loops loops, InboundConnections readers) {
+        this.endpoint = endpoint;
+        for (Lane lane : Lane.values()) {
+            LaneCounters counted = new LaneCounters();
+            ByteBudget budget = new ByteBudget(shared.options().queueBytesMax());
+            counters.put(lane, counted);
+            budgets.put(lane, budget);
+            int connections = lane == Lane.SMALL ? loops.count() : 1;
+            int first = lane == Lane.SMALL ? 0 : loops.next();
+            List<OutboundLane> made = new ArrayList<>();
+            for (int i = 0; i < connections; i++) {
+                made.add(
+                        new OutboundLane(
+                                shared,
+                                endpoint,
+                                lane,
+                                i,
+                                loops.get(first + i),
+                                counted,
+                                budget,
+                                readers,
+                                this::negotiated));
+            }
+            lanes.put(lane, List.copyOf(made));
+        }
+        small = all(Lane.SMALL).toArray(OutboundLane[]::new);
+    }
+
+    private List<OutboundLane> all(Lane lane) {
+        return Objects.requireNonNull(lanes.get(lane));
+    }
+
+    /// @param loop on which the caller is, or which it prefers
+    void send(Message message, int loop) {
+        Lane lane = Lane.of(message);
+        OutboundLane chosen = lane == Lane.SMALL ? small[loop] : all(lane).getFirst();
+        chosen.send(message);
+    }
+
+    /// Why it cannot be reached; null if it can, or nothing urgent was sent to it.
+    @Nullable String lastFailure() {
+        return all(Lane.URGENT).getFirst().lastFailure();
+    }
+
+    /// The version of the latest handshake in either direction; the oldest version before the first one.
+    int version() {
+        return version;
+    }
+
+    /// A restarted peer makes new connections, so this notices both an upgrade and a rollback.
+    void negotiated(int negotiated) {
+        version = negotiated;
+    }
+
+    LaneCounters counters(Lane lane) {
+        return Objects.requireNonNull(counters.get(lane));
+    }
+
+    /// It has connected to this node, so it can probably be reached.
+    void isBack() {
+        lanes.values().forEach(lane -> lane.forEach(OutboundLane::peerIsBack));
+    }
+
+    void close() {
+        lanes.values().forEach(lane -> lane.forEach(OutboundLane::close));
+    }
+
+    PeerStatistics statistics() {
+        List<PeerStatistics.LaneStatistics> all = new ArrayList<>();
+        for (Lane lane : Lane.values()) {
+            LaneCounters counted = counters(lane);
+            // In this order no part is larger than its whole.
+            PeerStatistics.Reading reading = counted.reading();
+            long expired = counted.receivedExpired.sum();
+            int open = (int) all(lane).stream().filter(OutboundLane::isConnected).count();
+            long connections = counted.connections.sum();
+            all.add(
+                    new PeerStatistics.LaneStatistics(
+                            lane.name().toLowerCase(Locale.ROOT),
+                            open,
+                            counted.attempts.sum(),
+                            connections,
+                            all(lane).stream().mapToLong(OutboundLane::queued).sum(),
+                            Objects.requireNonNull(budgets.get(lane)).used(),
+                            counted.sent.sum(),
+                            counted.sentBytes.sum(),
+                            counted.dropped(),
+                            counted.droppedBytes(),
+                            counted.received.sum(),
+                            counted.receivedBytes.sum(),
+                            expired,
+                            reading));
+        }
+        return new PeerStatistics(endpoint, all);
+    }
+}

@@ -1,0 +1,51 @@
+package io.helenus.engine.cluster.messaging.connection;
+
+import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.cluster.messaging.MessageTransport;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.gossip.Endpoint;
+import io.netty.bootstrap.Bootstrap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// The state that the connections of a [NettyTransport] share.
+///
+/// @param bootstrap for outbound connections, without a loop or a handler
+/// @param random guarded by itself
+/// @param outbound the bytes of all queues, excluding urgent ones
+/// @param inbound the bytes of all unhandled messages, excluding urgent ones
+/// @param oldestVersion that a peer may have; it rises with the cluster's feature level
+/// @param receiver completes when the receiver is set
+record TransportShared(
+        String clusterName,
+        Endpoint self,
+        HostDirectory hosts,
+        MessagingOptions options,
+        Bootstrap bootstrap,
+        InternodeTls tls,
+        LongSupplier nanoTime,
+        Timer timer,
+        RandomGenerator random,
+        LogLimiter limiter,
+        ByteBudget outbound,
+        ByteBudget inbound,
+        AtomicInteger oldestVersion,
+        CompletableFuture<MessageTransport.Receiver> receiver) {
+
+    /// Why a node whose newest version is this one is refused; null if it is not.
+    @Nullable String tooOld(Endpoint peer, int version) {
+        int oldest = oldestVersion.get();
+        return version >= oldest
+                ? null
+                : ("the Helenus release of %s is too old for this cluster: it supports internode version %d,"
+                                + " and the cluster's feature level requires version %d; upgrade that node")
+                        .formatted(peer, version, oldest);
+    }
+
+    MessageTransport.@Nullable Receiver receiverNow() {
+        return receiver.getNow(null);
+    }
+}

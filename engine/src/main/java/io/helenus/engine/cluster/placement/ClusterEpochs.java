@@ -1,0 +1,46 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.cluster.FeatureLevel;
+import java.util.UUID;
+
+/// The epoch of the cluster metadata (schema and membership) that this node has reached. Any thread.
+public interface ClusterEpochs {
+    /// Of a node that has nobody to agree with.
+    ClusterEpochs NONE =
+            new ClusterEpochs() {
+                @Override
+                public long epoch() {
+                    return Long.MAX_VALUE;
+                }
+
+                @Override
+                public long oldestServed() {
+                    return 0;
+                }
+
+                @Override
+                public void whenAt(long epoch, Runnable then) {
+                    throw new IllegalStateException("There is no later epoch");
+                }
+            };
+
+    long epoch();
+
+    /// The cluster's [FeatureLevel] at [#epoch].
+    default int featureLevel() {
+        return FeatureLevel.CURRENT;
+    }
+
+    /// Whether the schema at [#epoch] has a table, even if this node could not open it.
+    default boolean hasTable(UUID id) {
+        return false;
+    }
+
+    /// Up to which another node must have followed as well if its requests are to be served: those of one that is
+    /// behind may go to nodes that have had the rows once.
+    long oldestServed();
+
+    /// Runs something when the node is at an epoch, or when it is clear that it does not get there in time.
+    /// Not within this call.
+    void whenAt(long epoch, Runnable then);
+}

@@ -1,0 +1,327 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.cluster.clock.ClockProbe;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.Location;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.Replicas;
+import io.helenus.gossip.ring.Ring;
+import io.helenus.gossip.ring.RingChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The replica placement of all keyspaces, updated as the cluster metadata and gossip change. Any thread.
+public final class ClusterReplicas {
+    private static final long MIX = 0x9e3779b97f4a7c15L;
+
+    private final UUID self;
+    private final Location location;
+    private final KeyspaceReplicas.Gate gate;
+    private final Map<String, KeyspaceReplicas> keyspaces = new HashMap<>();
+    private final Map<Replication, ReplicaLayout> layouts = new HashMap<>(); // of this ring
+    private final Set<Endpoint> up = new HashSet<>();
+    private Map<UUID, ReplicaNode> nodes = Map.of();
+    private volatile List<ReplicaNode> neighbours = List.of();
+    private Ring ring = Ring.EMPTY;
+    private List<RingChange> changes = List.of();
+    private Map<String, Replication> replications = Map.of();
+    private long version;
+
+    /// @param self host id of this node
+    public ClusterReplicas(UUID self, Location location, KeyspaceReplicas.Gate gate) {
+        this.self = self;
+        this.location = location;
+        this.gate = gate;
+    }
+
+    /// Replicas of a keyspace.
+    ///
+    /// @param params of one that the cluster's state did not have yet when it changed last
+    public synchronized KeyspaceReplicas of(String keyspace, ReplicationParams params) {
+        KeyspaceReplicas known = keyspaces.get(keyspace);
+        if (known == null) {
+            Replication replication = replications.get(keyspace);
+            known =
+                    new KeyspaceReplicas(
+                            layout(
+                                    replication == null
+                                            ? new Replication(params, null)
+                                            : replication),
+                            gate);
+            keyspaces.put(keyspace, known);
+        }
+        return known;
+    }
+
+    /// Replicas of a keyspace; null if the cluster does not have it.
+    public synchronized @Nullable KeyspaceReplicas find(String keyspace) {
+        Replication replication = replications.get(keyspace);
+        return replication == null ? null : of(keyspace, replication.reads());
+    }
+
+    /// Increases whenever the ring or the replication of keyspaces changes.
+    public synchronized long version() {
+        return version;
+    }
+
+    /// The cluster is another one now, or its keyspaces are.
+    ///
+    /// @param present nodes that own ranges
+    /// @param underWay what is about to change them
+    /// @param byKeyspace how the rows of each are replicated
+    public synchronized void changed(
+            Ring present, List<RingChange> underWay, Map<String, Replication> byKeyspace) {
+        boolean isSameRing = present.equals(ring) && underWay.equals(changes);
+        if (!isSameRing) {
+            moved(present, underWay);
+        } else if (byKeyspace.equals(replications)) {
+            return;
+        }
+        version++;
+        replications = Map.copyOf(byKeyspace);
+        keyspaces.keySet().retainAll(replications.keySet());
+        layouts.keySet().retainAll(replications.values());
+        replications.forEach((name, replication) -> {
+            KeyspaceReplicas keyspace = keyspaces.get(name);
+            if (keyspace != null) {
+                keyspace.areAt(layout(replication));
+            }
+        });
+    }
+
+    private void moved(Ring present, List<RingChange> underWay) {
+        ring = present;
+        changes = List.copyOf(underWay);
+        Map<UUID, ReplicaNode> next = new HashMap<>();
+        List<Member> members = new ArrayList<>(present.members());
+        for (RingChange change : underWay) {
+            if (change instanceof RingChange.Join join) {
+                members.add(join.member());
+            } else if (change instanceof RingChange.Replace replace) {
+                members.add(replace.member());
+            }
+        }
+        for (Member member : members) {
+            ReplicaNode known = nodes.get(member.hostId());
+            next.put(
+                    member.hostId(),
+                    known != null && known.member().equals(member) ? known : node(member));
+        }
+        for (ReplicaNode before : nodes.values()) {
+            ReplicaNode now = next.get(before.member().hostId());
+            if (now != null && !now.endpoint().equals(before.endpoint())) {
+                before.setUp(false); // work in progress must not reach the address's next owner
+            }
+        }
+        nodes = next;
+        neighbours =
+                present.members().stream()
+                        .map(member -> next.get(member.hostId()))
+                        .filter(ReplicaNode::isInLocalDatacenter)
+                        .toList();
+        layouts.clear();
+    }
+
+    private ReplicaNode node(Member member) {
+        return new ReplicaNode(
+                member,
+                member.hostId().equals(self),
+                member.location().dataCenter().equals(location.dataCenter()),
+                up.contains(member.endpoint()));
+    }
+
+    private ReplicaLayout layout(Replication replication) {
+        ReplicaLayout known = layouts.get(replication);
+        if (known == null) {
+            known = place(replication);
+            layouts.put(replication, known);
+        }
+        return known;
+    }
+
+    private ReplicaLayout place(Replication replication) {
+        ReplicationParams reads = replication.reads();
+        ReplicaCounts counts = new ReplicaCounts(reads, location.dataCenter());
+        if (reads.strategy() == ReplicationParams.Strategy.LOCAL || isAlone()) {
+            return ReplicaLayout.alone(counts);
+        }
+        ReplicationParams others = replication.others();
+        Placement placement = Placement.of(ring, changes, reads.onRing());
+        Placement more = others == null ? null : Placement.of(ring, changes, others.onRing());
+        Map<List<List<ReplicaNode>>, ReplicaSet> known = new HashMap<>(); // asked, never iterated
+        ReplicaSet[] sets = new ReplicaSet[placement.rangeCount()];
+        for (int i = 0; i < sets.length; i++) {
+            Replicas having = placement.naturalOfRange(i);
+            long last = placement.range(i).right();
+            Set<Member> gaining = new LinkedHashSet<>(placement.pendingOfRange(i).members());
+            if (more != null) { // its ranges are the same: they are those of the ring
+                gaining.addAll(more.writes(last).minus(having).members());
+            }
+            List<ReplicaNode> natural = nearestFirst(having);
+            List<ReplicaNode> pending = nearestFirst(gaining);
+            List<ReplicaNode> next =
+                    reads.hasSloppyQuorum() ? following(last, natural, pending) : List.of();
+            sets[i] =
+                    pending.isEmpty()
+                            ? known.computeIfAbsent(
+                                    List.of(natural, next),
+                                    _ -> new ReplicaSet(natural, List.of(), next))
+                            : new ReplicaSet(natural, pending, next);
+        }
+        return ReplicaLayout.spread(
+                counts,
+                others == null ? null : new ReplicaCounts(others, location.dataCenter()),
+                placement,
+                sets);
+    }
+
+    /// Nodes of the data centres of some replicas, in the order of the ring, without these and without those who are
+    /// about to be some: as many for each data centre as it has replicas.
+    private List<ReplicaNode> following(
+            long token, List<ReplicaNode> natural, List<ReplicaNode> pending) {
+        Map<String, Integer> missing = new HashMap<>(); // asked, never iterated
+        int left = 0;
+        for (ReplicaNode node : nodes.values()) {
+            if (!natural.contains(node) && !pending.contains(node)) {
+                missing.merge(node.datacenter(), 1, Integer::sum);
+            }
+        }
+        for (String datacenter : Set.copyOf(missing.keySet())) {
+            int replicas = 0;
+            for (ReplicaNode replica : natural) {
+                replicas += replica.datacenter().equals(datacenter) ? 1 : 0;
+            }
+            int wanted = Math.min(replicas, missing.getOrDefault(datacenter, 0));
+            missing.put(datacenter, wanted);
+            left += wanted;
+        }
+        List<ReplicaNode> following = new ArrayList<>();
+        int first = ring.tokenCount() == 0 ? 0 : ring.indexOf(token);
+        for (int i = 0; i < ring.tokenCount() && left > 0; i++) {
+            ReplicaNode node = nodes.get(ring.owner((first + i) % ring.tokenCount()).hostId());
+            if (node == null
+                    || natural.contains(node)
+                    || pending.contains(node)
+                    || following.contains(node)
+                    || missing.getOrDefault(node.datacenter(), 0) == 0) {
+                continue;
+            }
+            following.add(node);
+            missing.merge(node.datacenter(), -1, Integer::sum);
+            left--;
+        }
+        return List.copyOf(following);
+    }
+
+    private boolean isAlone() {
+        return changes.isEmpty()
+                && (ring.members().isEmpty()
+                        || ring.members().size() == 1
+                                && ring.members().getFirst().hostId().equals(self));
+    }
+
+    /// Among those that are as near in an order of this node's own, so that equal sets are one, and the nodes
+    /// together ask all of them.
+    private List<ReplicaNode> nearestFirst(Iterable<Member> replicas) {
+        List<ReplicaNode> sorted = new ArrayList<>();
+        for (Member member : replicas) {
+            ReplicaNode node = nodes.get(member.hostId());
+            if (node != null) {
+                sorted.add(node);
+            }
+        }
+        sorted.sort(
+                Comparator.comparing(ReplicaNode::isSelf)
+                        .reversed()
+                        .thenComparingInt(node -> node.member().location().distanceTo(location))
+                        .thenComparingLong(node ->
+                                (node.member().hostId().getLeastSignificantBits()
+                                                ^ self.getLeastSignificantBits())
+                                        * MIX)
+                        .thenComparing(ReplicaNode::member));
+        return List.copyOf(sorted);
+    }
+
+    /// Gossip has heard of a node, or no longer does.
+    public synchronized void setUp(Endpoint endpoint, boolean isUp) {
+        if (isUp) {
+            up.add(endpoint);
+        } else {
+            up.remove(endpoint);
+        }
+        for (ReplicaNode node : nodes.values()) {
+            if (node.endpoint().equals(endpoint)) {
+                node.setUp(isUp);
+            }
+        }
+    }
+
+    /// Whether it has been told of any node.
+    public synchronized boolean areKnown() {
+        return !ring.members().isEmpty();
+    }
+
+    public synchronized @Nullable ReplicaNode node(UUID hostId) {
+        return nodes.get(hostId);
+    }
+
+    /// Nodes of this one's data centre that own ranges, itself included.
+    public List<ReplicaNode> neighbours() {
+        return neighbours;
+    }
+
+    /// Of this node.
+    public String rack() {
+        return location.rack();
+    }
+
+    /// Who can keep a write for a node that is away: those of this data centre if there are any.
+    public List<ReplicaNode> keepersFor(ReplicaNode away) {
+        List<ReplicaNode> keepers = new ArrayList<>(others());
+        keepers.removeIf(node -> !node.isUp() || node.equals(away));
+        if (keepers.stream().anyMatch(ReplicaNode::isInLocalDatacenter)) {
+            keepers.removeIf(node -> !node.isInLocalDatacenter());
+        }
+        return keepers;
+    }
+
+    /// The nodes with which this one compares its clock.
+    public ClockProbe.Peers peers() {
+        return new ClockProbe.Peers() {
+            @Override
+            public boolean exist() {
+                return !others().isEmpty();
+            }
+
+            @Override
+            public List<Endpoint> live() {
+                return others().stream()
+                        .filter(ReplicaNode::isUp)
+                        .map(ReplicaNode::endpoint)
+                        .toList();
+            }
+        };
+    }
+
+    /// All nodes but this one.
+    public synchronized List<ReplicaNode> others() {
+        List<ReplicaNode> others = new ArrayList<>();
+        for (ReplicaNode node : nodes.values()) {
+            if (!node.isSelf()) {
+                others.add(node);
+            }
+        }
+        others.sort(Comparator.comparing(ReplicaNode::member));
+        return others;
+    }
+}

@@ -1,0 +1,265 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.CqlException.Unavailable;
+import io.helenus.engine.storage.changefeed.ChangeStreams;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the replicas of a keyspace's tokens, and checks that enough are up for a consistency level. Statements hold on
+/// to it; it follows changes of the cluster and the keyspace. Any thread.
+public final class KeyspaceReplicas {
+    /// Says why the tables of keyspaces are not served at all, as long as they are not. Any thread.
+    @FunctionalInterface
+    public interface Gate {
+        /// Null while they are served.
+        @Nullable String closed();
+    }
+
+    private final Gate gate;
+    private volatile ReplicaLayout layout;
+    private volatile @Nullable ViewReplicaPairing pairing; // created by the first view update
+    private final AtomicLong placementChanges = new AtomicLong();
+
+    KeyspaceReplicas(ReplicaLayout layout, Gate gate) {
+        this.layout = layout;
+        this.gate = gate;
+    }
+
+    /// The cluster, or the replication of the keyspace, is another one now.
+    void areAt(ReplicaLayout now) {
+        if (!now.equals(layout)) {
+            placementChanges.incrementAndGet();
+            layout = now;
+            pairing = null; // the same layout may come back later
+        }
+    }
+
+    /// How often the replicas of the keyspace have changed in this process.
+    public long placementChanges() {
+        return placementChanges.get();
+    }
+
+    /// The pairing of base and view replicas under the current layout.
+    public ViewReplicaPairing pairing(long nowMicros) {
+        ReplicaLayout now = layout;
+        ViewReplicaPairing known = pairing;
+        if (known == null || !known.layout().equals(now)) {
+            known = new ViewReplicaPairing(now, nowMicros);
+            pairing = known;
+        }
+        return known;
+    }
+
+    /// Whether there is no other node that could have anything.
+    public boolean areHereOnly() {
+        return layout.isAlone;
+    }
+
+    public ReplicaSet of(long token) {
+        ReplicaLayout now = layout;
+        return now.sets[now.placement.indexOf(token)];
+    }
+
+    /// The token of the change log's stream for a write of a token, whose replicas have been chosen. If the ring has changed
+    /// since, the stream's replicas are still among those: a range only shrinks, or grows into a neighbour that its writes
+    /// went to already.
+    long streamOf(long token, ReplicaSet replicas) {
+        ReplicaLayout now = layout;
+        long bucketEnd = ChangeStreams.bucketEnd(token);
+        if (now.isAlone || now.sets[now.placement.indexOf(bucketEnd)] == replicas) {
+            return bucketEnd;
+        }
+        long rangeEnd = now.placement.range(now.placement.indexOf(token)).right();
+        return rangeEnd < token ? bucketEnd : Math.min(rangeEnd, bucketEnd);
+    }
+
+    /// Whether this node has every key, though not alone.
+    public boolean areAllHere() {
+        for (ReplicaSet set : layout.sets) {
+            if (!set.hasSelf()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Takes the parts of the ring in the order of their keys.
+    public interface Segments {
+        /// @param lastToken of those that the replicas have, after the ones before
+        void segment(ReplicaSet replicas, long lastToken);
+    }
+
+    /// Goes around the ring; neighbours with the same replicas are one.
+    public void segments(Segments taker) {
+        ReplicaLayout now = layout;
+        int count = now.sets.length;
+        for (int i = 0; i < count; i++) {
+            if (now.sets[i] != now.sets[(i + 1) % count]) {
+                taker.segment(now.sets[i], now.placement.range(i).right());
+            }
+        }
+        taker.segment(now.sets[0], Long.MAX_VALUE);
+    }
+
+    /// How many replicas have to answer.
+    public int required(ConsistencyLevel level) {
+        return layout.counts.required(level);
+    }
+
+    /// Copies in each data centre; empty if they are not placed by it.
+    public Map<String, Integer> byDatacenter() {
+        return layout.counts.byDatacenter();
+    }
+
+    /// @throws CqlException if a read cannot be served at this level, wherever its rows are
+    public void requireRead(ConsistencyLevel level) {
+        requireServed();
+        if (level == ConsistencyLevel.ANY) {
+            throw CqlException.invalid("ANY ConsistencyLevel is only supported for writes");
+        }
+        ReplicaLayout now = layout;
+        if (!now.isReadable(level)) {
+            throw unavailable(level, now.counts.required(level), Math.min(1, now.counts.here()));
+        }
+    }
+
+    /// @throws CqlException if a write cannot be served at this level, wherever its rows are
+    public void requireWrite(ConsistencyLevel level) {
+        requireServed();
+        if (level.isSerial()) {
+            throw CqlException.invalid("You must use conditional updates for serializable writes");
+        }
+        requireWritable(level);
+    }
+
+    /// A batch may be written at a serial level, which is a quorum then.
+    ///
+    /// @throws CqlException if a batch cannot be served at this level, wherever its rows are
+    public void requireBatch(ConsistencyLevel level) {
+        requireServed();
+        requireWritable(level);
+    }
+
+    private void requireWritable(ConsistencyLevel level) {
+        ReplicaLayout now = layout;
+        if (!now.isWritable(level)) {
+            throw unavailable(level, now.counts.required(level), Math.min(1, now.counts.here()));
+        }
+    }
+
+    /// @param table whose counters are added to
+    /// @throws CqlException if that cannot be served at this level
+    public void requireCounterWrite(ConsistencyLevel level, String table) {
+        if (level == ConsistencyLevel.ANY) {
+            throw CqlException.invalid(
+                    "Consistency level ANY is not yet supported for counter table " + table);
+        }
+        if (level.isSerial()) {
+            throw CqlException.invalid("Counter operations are inherently non-serializable");
+        }
+        requireWrite(level);
+    }
+
+    /// Whether the result can be written is asked when there is one.
+    ///
+    /// @param serial at which it is decided
+    /// @param commit at which the result is written
+    /// @throws CqlException if a conditional write cannot be decided at these levels
+    public void requireConditional(ConsistencyLevel serial, ConsistencyLevel commit) {
+        requireServed();
+        if (!serial.isSerial()) {
+            throw CqlException.invalid(
+                    "Invalid consistency for conditional update. Must be one of SERIAL or LOCAL_SERIAL");
+        }
+        if (commit.isSerial()) {
+            throw CqlException.invalid(
+                    "%s is not supported as conditional update commit consistency. Use ANY if you mean \"make sure it is accepted but I don't care how many replicas commit it for non-SERIAL reads\""
+                            .formatted(commit));
+        }
+        if (commit == ConsistencyLevel.EACH_QUORUM && byDatacenter().isEmpty()) {
+            throw CqlException.invalid(
+                    "consistency level EACH_QUORUM not compatible with replication strategy (%s)"
+                            .formatted(layout.counts.strategy()));
+        }
+        requireRead(serial);
+    }
+
+    /// @throws CqlException if no table of the keyspace is served
+    public void requireServed() {
+        String closed = gate.closed();
+        if (closed != null) {
+            throw CqlException.invalid(closed);
+        }
+    }
+
+    /// @throws Unavailable if too few of the replicas are up for a read
+    public void requireAlive(ReplicaSet replicas, ConsistencyLevel level) {
+        if (level == ConsistencyLevel.EACH_QUORUM && !byDatacenter().isEmpty()) {
+            for (Map.Entry<String, Integer> each : byDatacenter().entrySet()) {
+                int quorum = each.getValue() / 2 + 1;
+                int alive = replicas.aliveNaturalIn(each.getKey());
+                if (alive < quorum) {
+                    throw unavailable(level, quorum, alive);
+                }
+            }
+            return;
+        }
+        int required = required(level);
+        int alive = replicas.alive(level);
+        if (alive < required) {
+            throw unavailable(level, required, alive);
+        }
+    }
+
+    /// How many replicas have to take a write, which those that are about to have the keys make more.
+    ///
+    /// @throws Unavailable if too few of them are up
+    public int requireAliveForWrite(ReplicaSet replicas, ConsistencyLevel level) {
+        return requireAliveForWrite(replicas, level, SloppyQuorumSubstitutes.NONE);
+    }
+
+    /// @param standIns count for the replicas that they stand in for
+    public int requireAliveForWrite(
+            ReplicaSet replicas, ConsistencyLevel level, SloppyQuorumSubstitutes standIns) {
+        if (level == ConsistencyLevel.ANY && replicas.writes() > 0) {
+            return 1;
+        }
+        Map<String, Integer> quorums = quorumsForWrite(replicas, level);
+        if (quorums != null) {
+            int sum = 0;
+            for (Map.Entry<String, Integer> each : quorums.entrySet()) {
+                int alive = replicas.aliveIn(each.getKey()) + standIns.countIn(each.getKey());
+                if (alive < each.getValue()) {
+                    throw unavailable(level, each.getValue(), alive);
+                }
+                sum += each.getValue();
+            }
+            return sum;
+        }
+        int required = layout.requiredForWrite(replicas, level);
+        int alive = replicas.alive(level) + replicas.alivePending(level) + standIns.count(level);
+        if (alive < required) {
+            throw unavailable(level, required, alive);
+        }
+        return required;
+    }
+
+    /// How many have to take it in each data centre; null if the level does not ask for that.
+    public @Nullable Map<String, Integer> quorumsForWrite(
+            ReplicaSet replicas, ConsistencyLevel level) {
+        return level == ConsistencyLevel.EACH_QUORUM ? layout.quorumsForWrite(replicas) : null;
+    }
+
+    public static Unavailable unavailable(ConsistencyLevel level, int required, int alive) {
+        return new Unavailable(
+                level.code(), required, alive, "Cannot achieve consistency level " + level);
+    }
+
+    @Override
+    public String toString() {
+        return layout.counts.toString();
+    }
+}

@@ -1,0 +1,73 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.UUID;
+
+/// Computes the token ranges of which a node is a natural or pending replica. Stateless.
+public final class OwnedRanges {
+    private static final TokenRange ALL = new TokenRange(Long.MIN_VALUE, Long.MAX_VALUE);
+
+    private OwnedRanges() {}
+
+    /// Those of one keyspace, ascending, none next to another one and none around the end of the ring; all while rows are
+    /// not where the ring says.
+    public static List<TokenRange> of(ClusterState state, KeyspaceSchema keyspace, UUID hostId) {
+        return ranges(state, keyspace, hostId, true);
+    }
+
+    /// The same without the pending ranges: those whose reads the node serves.
+    public static List<TokenRange> natural(
+            ClusterState state, KeyspaceSchema keyspace, UUID hostId) {
+        return ranges(state, keyspace, hostId, false);
+    }
+
+    private static List<TokenRange> ranges(
+            ClusterState state, KeyspaceSchema keyspace, UUID hostId, boolean withPending) {
+        boolean isLocal = keyspace.replication().strategy() == ReplicationParams.Strategy.LOCAL;
+        if (isLocal || !state.hasRowsPlaced() || state.nodes().size() == 1) {
+            return List.of(ALL);
+        }
+        Placement placement = placement(state, state.readBy(keyspace));
+        ReplicationParams others = state.alsoWrittenBy(keyspace);
+        Placement more = others == null ? placement : placement(state, others);
+        List<TokenRange> own = new ArrayList<>();
+        for (int i = 0; i < placement.rangeCount(); i++) {
+            TokenRange range = placement.range(i);
+            long last = range.right();
+            boolean isOwn =
+                    withPending
+                            ? placement.writes(last).contains(hostId)
+                                    || more.writes(last).contains(hostId)
+                            : placement.natural(last).contains(hostId);
+            if (isOwn) {
+                own.addAll(range.unwrapped());
+            }
+        }
+        own.sort(Comparator.comparingLong(TokenRange::left));
+        return joined(own);
+    }
+
+    private static Placement placement(ClusterState state, ReplicationParams replication) {
+        return Placement.of(state.ring(), state.ringChanges(), replication.onRing());
+    }
+
+    private static List<TokenRange> joined(List<TokenRange> ascending) {
+        List<TokenRange> joined = new ArrayList<>();
+        for (TokenRange range : ascending) {
+            TokenRange last = joined.isEmpty() ? null : joined.getLast();
+            if (last != null && last.right() == range.left()) {
+                joined.set(joined.size() - 1, new TokenRange(last.left(), range.right()));
+            } else {
+                joined.add(range);
+            }
+        }
+        return joined;
+    }
+}

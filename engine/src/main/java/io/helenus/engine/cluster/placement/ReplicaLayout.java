@@ -1,0 +1,127 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.ReplicationStrategy;
+import io.helenus.gossip.ring.Ring;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The replicas and replica counts of all keyspaces with the same replication, at one cluster state. Immutable.
+public final class ReplicaLayout {
+    private static final Placement NOWHERE =
+            Placement.of(Ring.EMPTY, new ReplicationStrategy.Simple(0));
+
+    public final boolean isAlone;
+    final ReplicaCounts counts;
+    final Placement placement; // of no meaning if this node is alone
+    final ReplicaSet[] sets; // by range of the placement
+    private final @Nullable ReplicaCounts others;
+    private final int readable; // levels that a node that is alone can be read at, a bit each
+    private final int writable;
+
+    private ReplicaLayout(
+            boolean isAlone,
+            ReplicaCounts counts,
+            @Nullable ReplicaCounts others,
+            Placement placement,
+            ReplicaSet[] sets,
+            int readable,
+            int writable) {
+        this.isAlone = isAlone;
+        this.counts = counts;
+        this.others = others;
+        this.placement = placement;
+        this.sets = sets;
+        this.readable = readable;
+        this.writable = writable;
+    }
+
+    /// There is no other node.
+    static ReplicaLayout alone(ReplicaCounts counts) {
+        int here = Math.min(1, counts.here());
+        int reads = 0;
+        int writes = 0;
+        for (ConsistencyLevel level : ConsistencyLevel.values()) {
+            boolean reached = here >= counts.required(level);
+            if (level != ConsistencyLevel.ANY && reached) {
+                reads |= 1 << level.code();
+            }
+            if (reached) {
+                writes |= 1 << level.code();
+            }
+        }
+        // Who has asked a moment ago whether it is so, and was told that it is not, finds nobody
+        // up.
+        ReplicaSet[] nobody = {ReplicaSet.NONE};
+        return new ReplicaLayout(true, counts, null, NOWHERE, nobody, reads, writes);
+    }
+
+    /// @param others of the replication that rows come from or go to; null if they stay
+    /// @param sets by range of the placement
+    static ReplicaLayout spread(
+            ReplicaCounts counts,
+            @Nullable ReplicaCounts others,
+            Placement placement,
+            ReplicaSet[] sets) {
+        return new ReplicaLayout(false, counts, others, placement, sets, 0, 0);
+    }
+
+    /// Whether the keyspace is moving from one replication to another.
+    boolean isRelocating() {
+        return others != null;
+    }
+
+    /// Whether a node that is alone can be read at a level; another one may turn out to be unable later.
+    boolean isReadable(ConsistencyLevel level) {
+        return !isAlone || (readable >>> level.code() & 1) != 0;
+    }
+
+    boolean isWritable(ConsistencyLevel level) {
+        return !isAlone || (writable >>> level.code() & 1) != 0;
+    }
+
+    /// How many have to take a write: as many more as are about to have the keys. While rows go from one replication to
+    /// another, quorums of both have to find it, as other nodes may still read by the one before, or already by the next.
+    int requiredForWrite(ReplicaSet replicas, ConsistencyLevel level) {
+        int required = counts.required(level);
+        ReplicaCounts moving = others;
+        if (moving == null || !isQuorum(level)) {
+            return required + replicas.pending(level);
+        }
+        int smaller = Math.min(required, moving.required(level));
+        return Math.max(required, replicas.writes(level) - smaller + 1);
+    }
+
+    private static boolean isQuorum(ConsistencyLevel level) {
+        return switch (level) {
+            case QUORUM, SERIAL, LOCAL_QUORUM, LOCAL_SERIAL, EACH_QUORUM -> true;
+            case ANY, ONE, TWO, THREE, ALL, LOCAL_ONE -> false;
+        };
+    }
+
+    /// How many have to take a write in each data centre, at EACH_QUORUM; null if rows are not placed by data centre.
+    @Nullable Map<String, Integer> quorumsForWrite(ReplicaSet replicas) {
+        if (counts.byDatacenter().isEmpty()) {
+            return null;
+        }
+        Map<String, Integer> quorums = new TreeMap<>();
+        ReplicaCounts moving = others;
+        if (moving == null) {
+            for (String name : counts.byDatacenter().keySet()) {
+                quorums.put(name, counts.quorumIn(name) + replicas.pendingIn(name));
+            }
+            return quorums;
+        }
+        TreeSet<String> names = new TreeSet<>(counts.byDatacenter().keySet());
+        names.addAll(moving.byDatacenter().keySet());
+        for (String name : names) {
+            int quorum = counts.quorumIn(name);
+            int smaller = Math.min(quorum, moving.quorumIn(name));
+            quorums.put(name, Math.max(quorum, replicas.writesIn(name) - smaller + 1));
+        }
+        return quorums;
+    }
+}

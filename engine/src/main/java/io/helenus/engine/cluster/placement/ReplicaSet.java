@@ -1,0 +1,160 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The natural and pending replicas of a token range, nearest first. Immutable, apart from the liveness of its nodes.
+public final class ReplicaSet {
+    public static final ReplicaSet NONE = new ReplicaSet(List.of(), List.of(), List.of());
+
+    private final ReplicaNode[] natural;
+    private final ReplicaNode[] pending;
+    private final ReplicaNode[] others;
+
+    /// @param natural have the keys: reads and writes go there
+    /// @param pending are about to have them: writes go there as well
+    /// @param others may stand in for those that are down, the first ones first
+    public ReplicaSet(
+            List<ReplicaNode> natural, List<ReplicaNode> pending, List<ReplicaNode> others) {
+        this.others = others.toArray(new ReplicaNode[0]);
+        this.natural = natural.toArray(new ReplicaNode[0]);
+        this.pending = pending.toArray(new ReplicaNode[0]);
+    }
+
+    public int size() {
+        return natural.length;
+    }
+
+    public ReplicaNode get(int index) {
+        return natural[index];
+    }
+
+    boolean hasStandIns() {
+        return others.length > 0;
+    }
+
+    /// Who is up and may take a write for a replica.
+    ///
+    /// @param taken for others
+    @Nullable ReplicaNode standIn(ReplicaNode replica, Set<ReplicaNode> taken) {
+        for (ReplicaNode other : others) {
+            if (other.isUp()
+                    && !taken.contains(other)
+                    && other.datacenter().equals(replica.datacenter())) {
+                return other;
+            }
+        }
+        return null;
+    }
+
+    /// All that writes go to.
+    public int writes() {
+        return natural.length + pending.length;
+    }
+
+    public ReplicaNode write(int index) {
+        return index < natural.length ? natural[index] : pending[index - natural.length];
+    }
+
+    /// Whether a node has the keys, and nobody is about to have them.
+    public boolean isSettledAt(ReplicaNode node) {
+        return isNatural(node) && pending.length == 0;
+    }
+
+    private boolean isNatural(ReplicaNode node) {
+        for (ReplicaNode each : natural) {
+            if (each.equals(node)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Whether this node has the keys.
+    public boolean hasSelf() {
+        return natural.length > 0 && natural[0].isSelf();
+    }
+
+    /// How many are up, of those that count for a level.
+    int alive(ConsistencyLevel level) {
+        int alive = 0;
+        for (ReplicaNode node : natural) {
+            alive += node.isUp() && level.counts(node) ? 1 : 0;
+        }
+        return alive;
+    }
+
+    /// How many are about to have the keys, of those that count for a level: a write waits for as many more.
+    public int pending(ConsistencyLevel level) {
+        int count = 0;
+        for (ReplicaNode node : pending) {
+            count += level.counts(node) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /// Those that writes go to, of those that count for a level.
+    int writes(ConsistencyLevel level) {
+        int count = 0;
+        for (int i = 0; i < writes(); i++) {
+            count += level.counts(write(i)) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /// Who is about to have the keys, of those that are up.
+    public List<ReplicaNode> alivePending() {
+        return Stream.of(pending).filter(ReplicaNode::isUp).toList();
+    }
+
+    int alivePending(ConsistencyLevel level) {
+        int alive = 0;
+        for (ReplicaNode node : pending) {
+            alive += node.isUp() && level.counts(node) ? 1 : 0;
+        }
+        return alive;
+    }
+
+    /// How many of a data centre are up, those that are about to have the keys included.
+    int aliveIn(String datacenter) {
+        int alive = 0;
+        for (int i = 0; i < writes(); i++) {
+            ReplicaNode node = write(i);
+            alive += node.isUp() && node.datacenter().equals(datacenter) ? 1 : 0;
+        }
+        return alive;
+    }
+
+    /// The same without those: who can be read from.
+    int aliveNaturalIn(String datacenter) {
+        int alive = 0;
+        for (ReplicaNode node : natural) {
+            alive += node.isUp() && node.datacenter().equals(datacenter) ? 1 : 0;
+        }
+        return alive;
+    }
+
+    int writesIn(String datacenter) {
+        int count = 0;
+        for (int i = 0; i < writes(); i++) {
+            count += write(i).datacenter().equals(datacenter) ? 1 : 0;
+        }
+        return count;
+    }
+
+    int pendingIn(String datacenter) {
+        int count = 0;
+        for (ReplicaNode node : pending) {
+            count += node.datacenter().equals(datacenter) ? 1 : 0;
+        }
+        return count;
+    }
+
+    @Override
+    public String toString() {
+        return List.of(natural) + " and " + List.of(pending);
+    }
+}

@@ -1,0 +1,134 @@
+package io.helenus.engine.cluster.placement;
+
+import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.options.ChangeFeedOption;
+import io.helenus.engine.schema.options.PartitionRateLimit;
+import io.helenus.engine.schema.options.ReadRepair;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.changefeed.ChangeMark;
+import io.helenus.engine.util.metrics.Counts;
+import io.helenus.engine.util.metrics.RequestCounts;
+import java.util.UUID;
+
+/// A stored table with its replica placement, as requests use it. Immutable; created when a statement is bound.
+public final class ReplicatedTable {
+    private final TableStore store;
+    private final KeyspaceReplicas replicas;
+    private final boolean hasStatic;
+    private final TableOptions options;
+    private final long incarnation;
+
+    /// @param replicas of its keyspace
+    /// @param hasStatic whether its partitions may have static columns
+    public ReplicatedTable(
+            TableStore store,
+            KeyspaceReplicas replicas,
+            boolean hasStatic,
+            TableOptions options,
+            long incarnation) {
+        this.incarnation = incarnation;
+        this.store = store;
+        this.replicas = replicas;
+        this.hasStatic = hasStatic;
+        this.options = options;
+    }
+
+    public TableStore store() {
+        return store;
+    }
+
+    public UUID id() {
+        return store.name().id();
+    }
+
+    /// The table's incarnation in the schema that the request is bound to.
+    public long incarnation() {
+        return incarnation;
+    }
+
+    public String keyspace() {
+        return store.name().keyspace();
+    }
+
+    /// Whether the other one has the same rows.
+    public boolean isSame(ReplicatedTable other) {
+        return store == other.store;
+    }
+
+    /// Whether replicas answer the same to a question about the other one. A statement that comes as text is bound each
+    /// time, so that the same table is seldom the same object.
+    public boolean isAskedAs(ReplicatedTable other) {
+        return isSame(other) && replicas == other.replicas && hasStatic == other.hasStatic;
+    }
+
+    public KeyspaceReplicas replicas() {
+        return replicas;
+    }
+
+    public boolean hasStatic() {
+        return hasStatic;
+    }
+
+    /// Whether replicas that lack what a read has found are told before it is answered.
+    public boolean repairsReads() {
+        return options.readRepair() == ReadRepair.BLOCKING;
+    }
+
+    /// After how long a read asks one more replica, or [SpeculativeRetryDelay#NEVER].
+    public long retryNanos(long timeoutNanos) {
+        return SpeculativeRetryDelay.nanos(
+                options.speculativeRetry(), store.metrics().reads(), timeoutNanos);
+    }
+
+    /// Whether a replica may hold a tombstone beyond `gc_grace_seconds` because another one lacks it.
+    public boolean purgesAfterRepair() {
+        return options.purgesAfterRepair();
+    }
+
+    /// Whether its writes and its reads by partition key are transactions.
+    public boolean isTransactional() {
+        return options.isTransactional();
+    }
+
+    public PartitionRateLimit rateLimit() {
+        return options.rateLimit();
+    }
+
+    public ChangeFeedOption changeFeed() {
+        return options.changeFeed();
+    }
+
+    /// The offset of a mutation's change mark, or [ChangeMark#NONE].
+    public int findChange(byte[] mutation, int offset, int length) {
+        return store.changeLog() == null
+                ? ChangeMark.NONE
+                : ChangeMark.find(mutation, offset, length);
+    }
+
+    /// Directs a mutation's change, if it has one, to a stream on the replicas that the mutation is about to be sent to.
+    ///
+    /// @param mutation the caller's own copy
+    public void placeChange(byte[] mutation, int offset, int length, ReplicaSet to) {
+        int mark = findChange(mutation, offset, length);
+        if (mark != ChangeMark.NONE) {
+            long token = ChangeMark.token(mutation, offset, length);
+            ChangeMark.setStream(mutation, mark, replicas.streamOf(token, to));
+        }
+    }
+
+    /// For which deletions stay.
+    public int graceSeconds() {
+        return options.gcGraceSeconds();
+    }
+
+    /// What its requests cost.
+    ///
+    /// @param slot of the thread that counts
+    public Counts counts(int slot) {
+        return store.metrics().counts(slot);
+    }
+
+    public RequestCounts requests() {
+        return store.metrics().requests();
+    }
+}

@@ -1,9 +1,0 @@
-package io.helenus.engine.index;
-
-import java.util.List;
-
-/// Maps a value to its index terms. Immutable.
-sealed interface ValueTerms permits TextAnalysis, SasiTerms {
-    /// @return none if the index does not have the value
-    List<byte[]> of(byte[] value);
-}

@@ -1,6 +1,0 @@
-/// Reads and writes JSON as a tree, for small responses and files. It uses no clock, files or threads. Rows as JSON
-/// depend on CQL types and are in [io.helenus.engine.query.json].
-@NullMarked
-package io.helenus.engine.json;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,133 @@
+package io.helenus.engine.maintenance.activation;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.hints.Hints;
+import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.TransactionalMode;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import io.helenus.engine.util.throttle.Throttle;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Activates the tables whose transactional mode is `ENABLING`. The first live node does the work, and two that do it at
+/// the same time are harmless. It has no thread or timer while there is no such table.
+public final class ActivationService {
+    private static final Logger LOG = LoggerFactory.getLogger(ActivationService.class);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    private final ClusterMetadata cluster;
+    private final Coordinator coordinator;
+    private final WriteDrain drain;
+    private final BackgroundTask task;
+    private volatile Throttle throttle;
+    private List<String> loggedObstacles = List.of(); // of the task
+
+    /// @param workers run each task on a virtual thread
+    public ActivationService(
+            ClusterMetadata cluster, Coordinator coordinator, Hints hints, Executor workers) {
+        this.cluster = cluster;
+        this.coordinator = coordinator;
+        Timer timer = coordinator.environment().timer();
+        throttle = new Throttle(0, coordinator.environment().nanoTime(), timer::sleep);
+        drain = new WriteDrain(cluster, coordinator.batchlog(), hints, timer);
+        BackgroundTasks tasks = coordinator.environment().tasks();
+        task =
+                tasks.define("transaction_activation", "Enabling transactions on existing tables")
+                        .runOn(workers)
+                        .onlyIf(this::hasWork)
+                        .onLeader(this::isLeader, RETRY_NANOS)
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::activateAll);
+    }
+
+    /// Before the messenger is started.
+    ///
+    /// @param streamThrottle the node's stream throughput, which the repair shares with streaming
+    public void connect(Messenger messenger, Throttle streamThrottle) {
+        throttle = streamThrottle;
+        drain.connect(messenger);
+    }
+
+    /// Follows the cluster metadata from now on.
+    public void start() {
+        cluster.addListener((_, after) -> changed(after));
+        changed(cluster.state());
+    }
+
+    /// To be called with the present state, and with each later one.
+    public void changed(ClusterState state) {
+        if (!enabling(state).isEmpty()) {
+            task.schedule(0);
+        }
+    }
+
+    /// A table that `RESTORE TABLE` is filling is activated afterwards.
+    private static List<TableSchema> enabling(ClusterState state) {
+        List<TableSchema> tables = new ArrayList<>();
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            for (TableSchema table : keyspace.tables().values()) {
+                if (table.options().transactionalMode() == TransactionalMode.ENABLING
+                        && !table.isIncomplete()) {
+                    tables.add(table);
+                }
+            }
+        }
+        return tables;
+    }
+
+    private boolean hasWork() {
+        return !enabling(cluster.state()).isEmpty();
+    }
+
+    private boolean isLeader() {
+        return cluster.isLeader(
+                cluster.state(),
+                node -> {
+                    ReplicaNode replica = coordinator.replicas().node(node.hostId());
+                    return node.state() == NodeState.NORMAL && replica != null && replica.isUp();
+                });
+    }
+
+    private Next activateAll() {
+        ClusterState state = cluster.state();
+        List<String> obstacles = new ArrayList<>();
+        boolean areActive = true;
+        for (TableSchema table : enabling(state)) {
+            try {
+                if (new TableActivation(cluster, coordinator, drain, throttle, state, table)
+                        .run()) {
+                    LOG.info("Table {} now accepts transactions", table);
+                    continue;
+                }
+            } catch (IOException | ReplicaSyncException | RuntimeException e) {
+                obstacles.add("%s yet: %s".formatted(table, e.getMessage()));
+            }
+            areActive = false;
+        }
+        obstacles.stream()
+                .filter(obstacle -> !task.isFailing() || !loggedObstacles.contains(obstacle))
+                .forEach(
+                        text -> LOG.warn("Cannot enable transactions on table {}; retrying", text));
+        loggedObstacles = obstacles;
+        if (!obstacles.isEmpty()) {
+            return Next.failed("Cannot enable transactions on table " + obstacles.getFirst());
+        }
+        return Next.after(areActive ? 0 : RETRY_NANOS);
+    }
+}

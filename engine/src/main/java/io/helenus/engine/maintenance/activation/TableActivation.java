@@ -1,0 +1,103 @@
+package io.helenus.engine.maintenance.activation;
+
+import static io.helenus.engine.maintenance.topology.TopologyChangeDriver.await;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.sync.AntiEntropyRepair;
+import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.TransactionalMode;
+import io.helenus.engine.types.ListType;
+import io.helenus.engine.util.throttle.Throttle;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// One attempt to move a table from `ENABLING` to `FULL`, in the steps that the package lists. Blocks.
+///
+/// @param start the cluster state that has the table
+record TableActivation(
+        ClusterMetadata cluster,
+        Coordinator coordinator,
+        WriteDrain drain,
+        Throttle throttle,
+        ClusterState start,
+        TableSchema table) {
+    /// @return false if the table or its placement has changed meanwhile
+    /// @throws IOException with the reason why a later attempt is needed
+    boolean run() throws IOException, ReplicaSyncException {
+        if (!start.ringChanges().isEmpty() || start.relocations().containsKey(table.keyspace())) {
+            throw new IOException("token ranges are moving");
+        }
+        drainAllNodes();
+        coordinator.environment().timer().sleep(longestWrite().toNanos());
+        drainAllNodes();
+        drainAllNodes();
+        repair();
+        Outcome outcome = await(cluster.propose(this::plan));
+        return switch (outcome) {
+            case Outcome.Committed _ -> true;
+            case Outcome.Unchanged _ -> false;
+            default -> throw new IOException(outcome.told("the metadata change was not committed"));
+        };
+    }
+
+    private void drainAllNodes() throws IOException, ReplicaSyncException {
+        List<ReplicaNode> nodes = coordinator.sync().live(start.nodes().keySet());
+        List<CompletionStage<String>> obstacles =
+                nodes.stream().map(node -> drain.request(node, start.epoch())).toList();
+        for (int i = 0; i < nodes.size(); i++) {
+            String obstacle = await(obstacles.get(i));
+            if (!obstacle.isEmpty()) {
+                throw new IOException(nodes.get(i) + " " + obstacle);
+            }
+        }
+    }
+
+    /// An LWT is decided before it is written, and an update of a list by index or value is read first.
+    private Duration longestWrite() {
+        RequestTimeouts timeouts = coordinator.environment().timeouts();
+        boolean hasLists =
+                table.columns().stream()
+                        .anyMatch(each -> each.isMultiCell() && each.type() instanceof ListType);
+        boolean isReadLonger = hasLists && timeouts.read().compareTo(timeouts.conditional()) > 0;
+        return timeouts.write().plus(isReadLonger ? timeouts.read() : timeouts.conditional());
+    }
+
+    private void repair() throws ReplicaSyncException {
+        var _ =
+                new AntiEntropyRepair(cluster, coordinator.sync(), throttle)
+                        .run(start, List.of(table));
+    }
+
+    /// The table is compared by identity: one that was switched off and on again is equal, but has had plain writes.
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable ClusterTransformation plan(ClusterState now) {
+        if (now.schema().table(table.id()) != table
+                || !now.ring().equals(start.ring())
+                || !now.ringChanges().isEmpty()
+                || !keyspace(now).replication().equals(keyspace(start).replication())) {
+            return null;
+        }
+        return new ClusterTransformation.ChangeSchema(
+                new SchemaTransformation.AlterOptions(
+                        table.keyspace(),
+                        table.name(),
+                        table.options().withTransactionalMode(TransactionalMode.FULL)));
+    }
+
+    private KeyspaceSchema keyspace(ClusterState state) {
+        return Objects.requireNonNull(state.schema().keyspace(table.keyspace()));
+    }
+}

@@ -1,0 +1,141 @@
+package io.helenus.engine.maintenance.activation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.replication.batchlog.Batchlog;
+import io.helenus.engine.replication.hints.Hints;
+import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Waits until a node has applied an epoch and replayed the writes that it stores for other nodes. Any thread; nothing
+/// blocks.
+final class WriteDrain {
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    /// Longer than the 10 s between two hint replays, and well within the life of the request.
+    private static final int POLLS_MAX = 150;
+
+    private final ClusterMetadata cluster;
+    private final Batchlog batchlog;
+    private final Hints hints;
+    private final Timer timer;
+    private volatile @Nullable Messenger messenger;
+
+    WriteDrain(ClusterMetadata cluster, Batchlog batchlog, Hints hints, Timer timer) {
+        this.cluster = cluster;
+        this.batchlog = batchlog;
+        this.hints = hints;
+        this.timer = timer;
+    }
+
+    void connect(Messenger messages) {
+        messages.register(
+                Verb.DRAIN_WRITES,
+                (from, request) ->
+                        new Wait(
+                                        request.payload().duplicate().getLong(),
+                                        obstacle ->
+                                                messages.respond(
+                                                        from, request, UTF_8.encode(obstacle)))
+                                .poll());
+        messenger = messages;
+    }
+
+    /// @return why the node is not drained; empty if it is. The stage never fails
+    CompletionStage<String> request(ReplicaNode node, long epoch) {
+        CompletableFuture<String> obstacle = new CompletableFuture<>();
+        if (node.isSelf()) {
+            new Wait(epoch, obstacle::complete).poll();
+            return obstacle;
+        }
+        Objects.requireNonNull(messenger)
+                .request(
+                        node.endpoint(),
+                        Verb.DRAIN_WRITES,
+                        MessagingVersion.V6,
+                        ByteBuffer.allocate(Long.BYTES).putLong(0, epoch),
+                        Verb.DRAIN_WRITES.lifeNanos(),
+                        new ResponseHandler() {
+                            @Override
+                            public void onResponse(Endpoint from, Message response) {
+                                obstacle.complete(UTF_8.decode(response.payload()).toString());
+                            }
+
+                            @Override
+                            public void onFailure(Endpoint from, RequestFailure failure) {
+                                obstacle.complete("did not respond (%s)".formatted(failure.text()));
+                            }
+                        });
+        return obstacle;
+    }
+
+    /// Serves one request. One thread at a time.
+    private final class Wait {
+        private final long epoch;
+        private final Consumer<String> end;
+        private int polls;
+
+        /// Logged batches keep arriving, so only the entries of the first look are waited for.
+        private @Nullable Set<UUID> batches;
+
+        Wait(long epoch, Consumer<String> end) {
+            this.epoch = epoch;
+            this.end = end;
+        }
+
+        void poll() {
+            String obstacle = obstacle();
+            if (obstacle.isEmpty() || ++polls == POLLS_MAX) {
+                end.accept(obstacle);
+            } else {
+                timer.after(POLL_NANOS, this::poll);
+            }
+        }
+
+        /// The batchlog comes before the hints, because its replay may store some.
+        private String obstacle() {
+            if (cluster.epoch() < epoch) {
+                return "has not applied the schema change";
+            }
+            if (!areBatchesReplayed()) {
+                return "has logged batches to replay";
+            }
+            if (!hints.isEmpty()) {
+                return hints.isPaused()
+                        ? "has hints to replay, but hinted handoff is paused there"
+                        : "has hints to replay";
+            }
+            return "";
+        }
+
+        private boolean areBatchesReplayed() {
+            Set<UUID> stored = batchlog.entries();
+            if (stored == null) {
+                return false;
+            }
+            if (batches == null) {
+                batches = new HashSet<>(stored);
+            }
+            batches.retainAll(stored);
+            return batches.isEmpty();
+        }
+    }
+}

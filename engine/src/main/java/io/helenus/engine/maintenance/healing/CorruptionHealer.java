@@ -1,0 +1,173 @@
+package io.helenus.engine.maintenance.healing;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.Release;
+import io.helenus.engine.maintenance.streaming.TransferEnvironment;
+import io.helenus.engine.maintenance.streaming.TransferException;
+import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.manifest.MissingRanges;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import io.helenus.gossip.ring.Placement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Heals a node's tables whenever storage reports damage, and retries with backoff. Any thread.
+public final class CorruptionHealer implements StorageEngine.Healer {
+    private static final Logger LOG = LoggerFactory.getLogger(CorruptionHealer.class);
+    private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 10_000);
+
+    private final Transfers transfers;
+    private final TransferEnvironment environment;
+    private final BackgroundTask task;
+
+    // Of the round that runs.
+    private final Map<TableStore, TableHealing> healings = new LinkedHashMap<>();
+    private String error = "";
+
+    private CorruptionHealer(Transfers transfers) {
+        this.transfers = transfers;
+        environment = transfers.environment();
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define("corruption_healing", "Replacing corrupt SSTables from other replicas")
+                        .runOn(environment.workers())
+                        .retryWith(BACKOFF)
+                        .build(this::round);
+    }
+
+    /// Heals what is damaged now, and all damage that storage finds later.
+    public static CorruptionHealer start(Transfers transfers) {
+        CorruptionHealer healer = new CorruptionHealer(transfers);
+        transfers.environment().storage().healWith(healer);
+        healer.clusterChanged();
+        return healer;
+    }
+
+    /// To be called after each change of the cluster metadata: a table may have gained or lost replicas.
+    public void clusterChanged() {
+        if (environment.storage().tables().stream().anyMatch(TableHealing::isNeeded)) {
+            onDamage();
+        }
+    }
+
+    @Override
+    public boolean canHeal(TableStore table) {
+        ClusterState state = environment.cluster().current();
+        return state != null
+                && replicatedKeyspace(state, table) != null
+                && state.nodes().values().stream()
+                        .allMatch(node -> Release.of(node).featureLevel() >= FeatureLevel.THREE);
+    }
+
+    /// @return null unless the table's ranges have several replicas
+    private static @Nullable KeyspaceSchema replicatedKeyspace(
+            ClusterState state, TableStore table) {
+        KeyspaceSchema keyspace = state.schema().keyspace(table.name().keyspace());
+        if (keyspace == null
+                || SchemaNames.isSystem(keyspace.name())
+                || keyspace.replication().strategy() == ReplicationParams.Strategy.LOCAL
+                || !state.hasRowsPlaced()) {
+            return null;
+        }
+        Placement placement = Placement.of(state.ring(), state.readBy(keyspace).onRing());
+        // Every range has the same number of replicas.
+        return placement.rangeCount() > 0 && placement.naturalOfRange(0).size() > 1
+                ? keyspace
+                : null;
+    }
+
+    @Override
+    public void onDamage() {
+        task.schedule(0);
+    }
+
+    private Next round() {
+        List<TableStore> tables = new ArrayList<>(environment.storage().tables());
+        tables.removeIf(table -> !TableHealing.isNeeded(table));
+        tables.sort(Comparator.comparing(TableStore::toString));
+        List.copyOf(healings.keySet()).stream()
+                .filter(table -> !tables.contains(table))
+                .forEach(this::end);
+        boolean hasFailed = false;
+        for (TableStore table : tables) {
+            hasFailed |= !heal(table);
+        }
+        return hasFailed ? Next.failed(error) : Next.IDLE;
+    }
+
+    /// @return false if it has to be retried
+    private boolean heal(TableStore table) {
+        ClusterState state = environment.cluster().current();
+        KeyspaceSchema keyspace = state == null ? null : replicatedKeyspace(state, table);
+        if (keyspace == null || !canHeal(table)) {
+            end(table);
+            return state == null || keyspace != null || acceptLoss(table);
+        }
+        TableHealing healing = healings.get(table);
+        try {
+            if (healing == null || !healing.isCurrent()) {
+                end(table);
+                healing = new TableHealing(transfers, table);
+                healings.put(table, healing);
+                task.resetBackoff();
+                // A write in the lost blocks may still be on its way to the other replicas.
+                healing.transfer().pause(environment.timeouts().write().toNanos());
+            }
+            healing.run(keyspace);
+            end(table);
+            return true;
+        } catch (TransferException | IOException | RuntimeException e) {
+            if (e instanceof TransferException failure && failure.isCancelled()) {
+                return true; // the node is shutting down
+            }
+            String why = String.valueOf(e.getMessage());
+            error = "Table %s: %s".formatted(table, why);
+            if (healing == null || healing.transfer().setObstacle(why)) {
+                LOG.warn("Cannot heal table {} yet: {}; retrying", table, why);
+            }
+            return false;
+        }
+    }
+
+    /// The table has lost its other replicas since a file was discarded.
+    private boolean acceptLoss(TableStore table) {
+        MissingRanges missing = table.missingRanges();
+        if (missing == null) {
+            return true;
+        }
+        try {
+            table.restoreRanges(missing.entries());
+            LOG.warn(
+                    "Table {} has no other replica: the rows of its discarded SSTables are lost",
+                    table);
+            return true;
+        } catch (IOException e) {
+            LOG.warn("Cannot update {} of table {}; retrying", MissingRanges.FILE_NAME, table, e);
+            error = "Table %s: %s".formatted(table, e);
+            return false;
+        }
+    }
+
+    private void end(TableStore table) {
+        TableHealing ended = healings.remove(table);
+        if (ended != null) {
+            ended.close();
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package io.helenus.engine.maintenance.healing;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.maintenance.streaming.QuorumOverlap;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.maintenance.streaming.SSTableReceiver;
+import io.helenus.engine.maintenance.streaming.SizedRange;
+import io.helenus.engine.maintenance.streaming.Transfer;
+import io.helenus.engine.maintenance.streaming.TransferException;
+import io.helenus.engine.maintenance.streaming.TransferException.Reason;
+import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/// Streams token ranges of one table that this node has lost from their other replicas. It remembers what each has sent,
+/// so a call after a failure resumes. Blocks; one thread at a time.
+final class ReplicaRefetch {
+    /// A source heals itself too, so it is skipped only after it has reported corruption this often.
+    private static final int CORRUPT_REPORTS_MAX = 3;
+
+    private final Transfers transfers;
+    private final Transfer transfer;
+    private final TableStore table;
+    private final UUID self;
+    private final Map<UUID, RangeSet> received = new HashMap<>(); // by source; never iterated
+    private final Map<UUID, Integer> corruptReports = new HashMap<>(); // never iterated
+    private long bytesDone;
+
+    ReplicaRefetch(Transfers transfers, Transfer transfer, TableStore table) {
+        this.transfers = transfers;
+        this.transfer = transfer;
+        this.table = table;
+        self = transfers.environment().cluster().hostId();
+    }
+
+    /// Fetches those of the ranges that this node replicates.
+    ///
+    /// @param isLossAccepted whether the operator has discarded the files, so that the remains of other replicas will do
+    ///     if none of them is complete
+    void fetch(ClusterState state, KeyspaceSchema keyspace, RangeSet lost, boolean isLossAccepted)
+            throws TransferException {
+        RangeSet wanted = lost.intersect(new RangeSet(OwnedRanges.of(state, keyspace, self)));
+        ReplicationParams replication = state.readBy(keyspace);
+        Placement placement = Placement.of(state.ring(), replication.onRing());
+        ClusterNode node = state.node(self);
+        Map<UUID, RangeSet> sound = new LinkedHashMap<>();
+        Map<UUID, RangeSet> incomplete = new LinkedHashMap<>();
+        for (int i = 0; node != null && i < placement.rangeCount(); i++) {
+            RangeSet ranges = wanted.intersect(RangeSet.of(placement.range(i)));
+            if (ranges.isEmpty()) {
+                continue;
+            }
+            List<Member> others =
+                    placement.naturalOfRange(i).closestTo(node.location()).members().stream()
+                            .filter(each -> !each.hostId().equals(self))
+                            .filter(each -> !state.operations().isWrittenOff(each.hostId()))
+                            .toList();
+            List<Member> intact = others.stream().filter(each -> !isCorrupt(each)).toList();
+            if (intact.isEmpty() && !isLossAccepted) {
+                corruptReports.clear();
+                throw new TransferException(
+                        Reason.BLOCKED,
+                        "No replica has a sound copy of some rows. Restore the SSTable from a backup, or discard it on each replica");
+            }
+            for (Member source : intact.isEmpty() ? others : sources(replication, node, intact)) {
+                (intact.isEmpty() ? incomplete : sound)
+                        .merge(source.hostId(), ranges, RangeSet::plus);
+            }
+        }
+        fetch(sound, false);
+        try {
+            fetch(incomplete, true);
+        } catch (TransferException e) {
+            corruptReports.clear(); // one of them may have healed by now
+            throw e;
+        }
+    }
+
+    private boolean isCorrupt(Member member) {
+        return corruptReports.getOrDefault(member.hostId(), 0) >= CORRUPT_REPORTS_MAX;
+    }
+
+    /// The nearest live replicas that overlap every quorum.
+    private List<Member> sources(ReplicationParams replication, ClusterNode node, List<Member> all)
+            throws TransferException {
+        List<Member> sources = new ArrayList<>();
+        List<Member> down = new ArrayList<>();
+        for (Member member : all) {
+            (transfers.isUp(member.endpoint()) ? sources : down).add(member);
+            if (QuorumOverlap.holds(replication, node.location().dataCenter(), all, sources)) {
+                return sources;
+            }
+        }
+        throw new TransferException(
+                Reason.TRANSIENT,
+                "%s is down and is needed as a streaming source: start it"
+                        .formatted(down.getFirst()));
+    }
+
+    private void fetch(Map<UUID, RangeSet> bySource, boolean acceptsIncomplete)
+            throws TransferException {
+        Map<UUID, List<SizedRange>> sizes = new LinkedHashMap<>();
+        for (Map.Entry<UUID, RangeSet> each : bySource.entrySet()) {
+            UUID source = each.getKey();
+            RangeSet left = each.getValue().minus(received.getOrDefault(source, RangeSet.EMPTY));
+            if (!left.isEmpty()) {
+                sizes.put(source, receiver(source).prepare(left));
+            }
+        }
+        transfer.begin(bytesDone, sizes.values().stream().mapToLong(SizedRange::bytes).sum());
+        TransferException corruption = null;
+        for (Map.Entry<UUID, List<SizedRange>> each : sizes.entrySet()) {
+            try {
+                receive(each.getKey(), each.getValue(), acceptsIncomplete);
+            } catch (TransferException e) {
+                if (e.reason() != Reason.CORRUPT) {
+                    throw e;
+                }
+                corruptReports.merge(each.getKey(), 1, Integer::sum);
+                corruption = e;
+            }
+        }
+        if (corruption != null) {
+            throw corruption;
+        }
+    }
+
+    private void receive(UUID source, List<SizedRange> sizes, boolean acceptsIncomplete)
+            throws TransferException {
+        for (List<SizedRange> segment : SizedRange.segments(sizes)) {
+            receiver(source).receive(segment, acceptsIncomplete);
+            received.merge(source, SizedRange.ranges(segment), RangeSet::plus);
+            bytesDone += SizedRange.bytes(segment);
+        }
+    }
+
+    private SSTableReceiver receiver(UUID source) {
+        return new SSTableReceiver(transfers, transfer, table, source);
+    }
+}

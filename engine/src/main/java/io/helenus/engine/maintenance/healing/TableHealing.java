@@ -1,0 +1,177 @@
+package io.helenus.engine.maintenance.healing;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.maintenance.streaming.IncomingSSTables;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.maintenance.streaming.SSTableSlice;
+import io.helenus.engine.maintenance.streaming.Transfer;
+import io.helenus.engine.maintenance.streaming.TransferException;
+import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.manifest.MissingRanges;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableMetadata;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Heals the SSTables of one table that were damaged or discarded when it was created. Their token ranges purge no
+/// tombstones until then. Blocks; one thread at a time.
+final class TableHealing implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TableHealing.class);
+
+    private final Transfers transfers;
+    private final TableStore table;
+    private final List<SSTable> damaged;
+    private final List<MissingRanges.Entry> discarded;
+    private final Transfer transfer;
+    private final ReplicaRefetch refetch;
+    private @Nullable List<SSTableDamage> verified;
+
+    TableHealing(Transfers transfers, TableStore table) {
+        this.transfers = transfers;
+        this.table = table;
+        damaged = damaged(table);
+        discarded = discarded(table);
+        transfer = transfers.track("Healing of table " + table);
+        transfer.setTablesLeft(1);
+        refetch = new ReplicaRefetch(transfers, transfer, table);
+    }
+
+    static boolean isNeeded(TableStore table) {
+        return table.missingRanges() != null || !damaged(table).isEmpty();
+    }
+
+    private static List<SSTable> damaged(TableStore table) {
+        return table.sstables().stream().filter(SSTable::isDamaged).toList();
+    }
+
+    private static List<MissingRanges.Entry> discarded(TableStore table) {
+        MissingRanges missing = table.missingRanges();
+        return missing == null ? List.of() : missing.entries();
+    }
+
+    /// Whether the table has no other damage than this was created for.
+    boolean isCurrent() {
+        return damaged.containsAll(damaged(table)) && discarded.equals(discarded(table));
+    }
+
+    Transfer transfer() {
+        return transfer;
+    }
+
+    /// May be called again after it has failed.
+    void run(KeyspaceSchema keyspace) throws TransferException, IOException {
+        List<SSTableDamage> files = verified();
+        RangeSet corrupt = RangeSet.EMPTY;
+        for (SSTableDamage each : files) {
+            corrupt = corrupt.plus(each.lost());
+        }
+        RangeSet missing = RangeSet.EMPTY;
+        for (MissingRanges.Entry each : discarded) {
+            missing = missing.plus(RangeSet.between(each.firstToken(), each.lastToken()));
+        }
+        ClusterState state = transfers.environment().cluster().state();
+        refetch.fetch(state, keyspace, missing, true);
+        if (discarded(table).stream().anyMatch(discarded::contains)) {
+            table.restoreRanges(discarded);
+            LOG.info(
+                    "Table {}: the ranges of discarded SSTables have been streamed from other replicas",
+                    table);
+        }
+        refetch.fetch(state, keyspace, corrupt, false);
+        for (SSTableDamage each : files) {
+            retire(each);
+        }
+        if (table.followers() != null && transfer.partitions() > 0) {
+            table.engine()
+                    .listener()
+                    .onImported(table); // the other replicas may have had more rows
+        }
+    }
+
+    private List<SSTableDamage> verified() throws IOException {
+        List<SSTableDamage> known = verified;
+        if (known == null || isAnyOutdated(known)) {
+            known = new ArrayList<>();
+            for (SSTable file : damaged) {
+                SSTableDamage damage = SSTableDamage.of(file);
+                if (damage != null) {
+                    known.add(damage);
+                }
+            }
+            verified = known;
+        }
+        known.removeIf(each -> !table.sstables().contains(each.file()));
+        return known;
+    }
+
+    private static boolean isAnyOutdated(List<SSTableDamage> files) throws IOException {
+        for (SSTableDamage each : files) {
+            if (each.isOutdated()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void retire(SSTableDamage damage) throws IOException, TransferException {
+        SSTable file = damage.file();
+        try (IncomingSSTables salvaged = new IncomingSSTables(table)) {
+            if (table.retain(List.of(file)).isEmpty()) {
+                return; // truncated or discarded meanwhile
+            }
+            try {
+                SSTableSlice intact = damage.intact();
+                if (!intact.ranges().isEmpty()) {
+                    transfers.requireDiskSpace(table, file.file().bytes());
+                    salvaged.copy(intact, transfer);
+                }
+            } catch (CorruptSSTableException | UncheckedIOException e) {
+                verified = null; // it has more damage by now
+                throw e;
+            } finally {
+                file.release();
+            }
+            long _ = salvaged.publish();
+        }
+        if (table.sstables().stream().anyMatch(SSTable::isCold) && !mayHavePurgedData(file)) {
+            // All replicas had the verified rows, so streaming has restored them. Verifying the
+            // table again would download its cold SSTables on every replica.
+            table.verification().keepAcross(() -> table.retire(file));
+        } else {
+            table.retire(file);
+        }
+        LOG.info(
+                "Table {}: healed {} from other replicas. The damaged file is in lost+found and can be deleted",
+                table,
+                file);
+    }
+
+    /// Whether a streaming source may have purged tombstones or expired cells that the file had.
+    private boolean mayHavePurgedData(SSTable file) {
+        TableSchema schema =
+                transfers.environment().cluster().state().schema().table(table.name().id());
+        if (!file.isOpen() || schema == null) {
+            return true;
+        }
+        SSTableMetadata content = file.reader().metadata();
+        // The grace period of a cell with a TTL may be over by the time it expires.
+        long graceSeconds = content.expiring() > 0 ? 0 : schema.options().gcGraceSeconds();
+        long nowSeconds = TimeUnit.MICROSECONDS.toSeconds(table.engine().wallMicros());
+        return content.minDropTime() <= nowSeconds - graceSeconds;
+    }
+
+    @Override
+    public void close() {
+        transfer.close();
+    }
+}

@@ -1,0 +1,39 @@
+/// Replaces corrupt SSTables with data from other replicas, without an operator.
+///
+/// | class | job |
+/// |---|---|
+/// | `CorruptionHealer` | hears of damage from storage, heals one table at a time, and retries |
+/// | `TableHealing` | heals the damaged and discarded SSTables of one table |
+/// | `SSTableDamage` | finds the token ranges that an SSTable cannot serve |
+/// | `ReplicaRefetch` | chooses the replicas for those ranges and streams from them |
+///
+/// # Steps
+///
+/// 1. A read, compaction, repair, stream or the start of the node finds damage. The file stays in the table, so reads that
+///    need a corrupt block keep failing on this node, also after a restart, and coordinators use other replicas.
+/// 2. The healer verifies the whole file. Whole partitions around each corrupt block count as lost; so does the file's
+///    whole token range if it cannot be opened. A file that proves sound is simply opened again.
+/// 3. The lost ranges are streamed as SSTables ([io.helenus.engine.maintenance.streaming]) from replicas that overlap every quorum,
+///    so the node again has every write that it acknowledged as part of one.
+/// 4. The intact blocks are copied to a new SSTable, and the damaged file moves to `lost+found`.
+///
+/// A cold SSTable whose object repair has found missing or damaged counts as lost entirely. Its stub moves to
+/// `lost+found` only after step 3, so a wrong `backup_location` loses nothing; if the object returns first, the SSTable is
+/// opened again.
+///
+/// If an operator discards the file first, storage records its token range
+/// ([io.helenus.engine.storage.manifest.MissingRanges]) and fails reads of it until step 3 is done.
+///
+/// A replica that keeps reporting corruption of its own in the ranges is skipped. If all do, the file stays until the
+/// operator has restored or discarded it on each of them; the replicas then exchange what they have left.
+///
+/// Nothing is healed in a table without other replicas, or while a node's release cannot stream SSTables. Damaged index
+/// parts are rebuilt by storage.
+///
+/// # Threads
+///
+/// Healing blocks one streaming worker. While nothing is damaged it has no thread and no timer.
+@NullMarked
+package io.helenus.engine.maintenance.healing;
+
+import org.jspecify.annotations.NullMarked;

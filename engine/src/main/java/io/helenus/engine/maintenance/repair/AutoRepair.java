@@ -1,0 +1,209 @@
+package io.helenus.engine.maintenance.repair;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.maintenance.repair.RepairProgress.State;
+import io.helenus.engine.maintenance.repair.RepairRequest.Trigger;
+import io.helenus.engine.maintenance.repair.merkle.RepairEnvironment;
+import io.helenus.engine.replication.sync.RepairTopology;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs a node's background repairs, one job at a time: first for missed writes, then by the [RepairSchedule]. It has a
+/// repair thread only while it checks the schedule or runs a job, and a node that is alone has not even a timer. Any
+/// thread may call it.
+final class AutoRepair {
+    private static final Logger LOG = LoggerFactory.getLogger(AutoRepair.class);
+
+    /// After a restart, the time for gossip to find the other replicas. Also the least time between two repairs for
+    /// missed writes, which an overloaded cluster would otherwise run without a break.
+    private static final long SETTLE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private static final long CHECK_NANOS =
+            TimeUnit.MILLISECONDS.toNanos(RepairSchedule.CHECK_MILLIS_MAX);
+    private static final int REST_FACTOR = 4;
+    private static final long WARNING_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    private final RepairService service;
+    private final RepairEnvironment environment;
+    private final RepairSettings settings;
+    private final RepairSchedule schedule;
+    private final long createdAtNanos;
+    private final BackgroundTask task;
+    private volatile boolean isStarted;
+    private boolean hasMissedWrites; // guarded by this
+
+    // Of the running thread.
+    private final Map<String, Long> warnedAtNanos = new HashMap<>();
+    private long restUntilNanos;
+
+    AutoRepair(
+            RepairService service,
+            RepairEnvironment environment,
+            RepairSettings settings,
+            RepairSchedule schedule) {
+        this.service = service;
+        this.environment = environment;
+        this.settings = settings;
+        this.schedule = schedule;
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define("auto_repair", "Running anti-entropy repair")
+                        .runOn(environment.threads())
+                        .onlyIf(this::isNeeded)
+                        .whilePaused(this::pausedStep)
+                        .retryWith(Backoff.fixed(CHECK_NANOS))
+                        .build(this::step);
+        task.setPaused(!settings.isAutomatic());
+        createdAtNanos = environment.nanoTime().getAsLong();
+        restUntilNanos = createdAtNanos;
+    }
+
+    boolean isEnabled() {
+        return !task.isPaused();
+    }
+
+    void setEnabled(boolean enabled) {
+        task.setPaused(!enabled);
+        wake();
+    }
+
+    void start() {
+        isStarted = true;
+        wake();
+    }
+
+    void stop() {
+        isStarted = false;
+        task.stop();
+    }
+
+    /// This node has missed writes for which there are no hints.
+    void missedWrites() {
+        synchronized (this) {
+            if (hasMissedWrites) {
+                return;
+            }
+            hasMissedWrites = true;
+        }
+        wake();
+    }
+
+    /// Checks the schedule now.
+    void wake() {
+        if (isNeeded()) {
+            task.wake();
+        }
+    }
+
+    private boolean isNeeded() {
+        ClusterState state = environment.topology().state();
+        return isStarted && state != null && state.nodes().size() > 1;
+    }
+
+    private Next pausedStep() {
+        warnOfHeldTombstones();
+        return Next.after(CHECK_NANOS);
+    }
+
+    /// Runs at most one job.
+    private Next step() {
+        ClusterState state = Objects.requireNonNull(environment.topology().state());
+        long waitNanos = CHECK_NANOS;
+        warnOfHeldTombstones();
+        if (hasMissedWrites() && RepairTopology.isVerifying(state)) {
+            long now = environment.nanoTime().getAsLong();
+            boolean isSettled =
+                    now - createdAtNanos >= SETTLE_NANOS
+                            || environment.replicas().others().stream().allMatch(ReplicaNode::isUp);
+            if (isSettled && now - restUntilNanos >= 0) {
+                repairMissedWrites(state);
+                return Next.after(0);
+            }
+            waitNanos = Math.max(SETTLE_NANOS / 10, restUntilNanos - now);
+        }
+        RepairSchedule.Next next = schedule.next(state);
+        RepairJob.Plan plan = next.plan();
+        if (plan == null) {
+            return Next.after(
+                    Math.min(waitNanos, TimeUnit.MILLISECONDS.toNanos(next.waitMillis())));
+        }
+        TableSchema table = plan.segments().getFirst().table();
+        RepairProgress result = run(plan);
+        schedule.ended(table, result.state() != State.COMPLETED);
+        if (result.state() == State.FAILED && mayWarn("failed " + table)) {
+            LOG.warn("Automatic repair failed and will be retried: {}", result.message());
+        }
+        return Next.after(0);
+    }
+
+    private RepairProgress run(RepairJob.Plan plan) {
+        RepairProgress result = service.runHere(plan);
+        if (result.state() == State.FAILED) {
+            task.reportError(result.message());
+        }
+        return result;
+    }
+
+    private synchronized boolean hasMissedWrites() {
+        return hasMissedWrites;
+    }
+
+    private void repairMissedWrites(ClusterState state) {
+        synchronized (this) {
+            hasMissedWrites = false;
+        }
+        List<TableSchema> tables = RepairSchedule.tables(state);
+        RepairRequest request =
+                RepairRequest.of(
+                        Trigger.MISSED_WRITES,
+                        tables.stream().map(TableSchema::id).toList(),
+                        false);
+        RepairJob.Plan plan =
+                new RepairJob.Plan(
+                        request,
+                        new SegmentPlanner(environment).plan(request),
+                        settings.autoBytesPerSecond(),
+                        0);
+        if (!plan.segments().isEmpty()) {
+            long began = environment.nanoTime().getAsLong();
+            RepairProgress _ = run(plan);
+            long ended = environment.nanoTime().getAsLong();
+            restUntilNanos = ended + Math.max(SETTLE_NANOS, REST_FACTOR * (ended - began));
+        }
+    }
+
+    private void warnOfHeldTombstones() {
+        if (environment.nanoTime().getAsLong() - createdAtNanos < SETTLE_NANOS
+                || environment.replicas().others().stream().allMatch(ReplicaNode::isUp)) {
+            return;
+        }
+        for (TableRepairStatus table : service.status()) {
+            String name = table.keyspace() + "." + table.table();
+            if (table.isPurgeHeldBack()
+                    && !table.downReplicas().isEmpty()
+                    && mayWarn("held " + name)) {
+                LOG.warn(
+                        "Tombstones of {} are past gc_grace_seconds but are not purged: repair cannot verify them while replica {} is down. Restart, replace or remove that node",
+                        name,
+                        String.join(", ", table.downReplicas()));
+            }
+        }
+    }
+
+    private boolean mayWarn(String subject) {
+        long now = environment.nanoTime().getAsLong();
+        warnedAtNanos.values().removeIf(at -> now - at >= WARNING_NANOS);
+        return warnedAtNanos.putIfAbsent(subject, now) == null;
+    }
+}

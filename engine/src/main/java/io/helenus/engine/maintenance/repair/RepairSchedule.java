@@ -1,0 +1,275 @@
+package io.helenus.engine.maintenance.repair;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.maintenance.repair.RepairRequest.Trigger;
+import io.helenus.engine.maintenance.repair.merkle.RepairEnvironment;
+import io.helenus.engine.maintenance.repair.merkle.RepairServer;
+import io.helenus.engine.maintenance.repair.merkle.Segment;
+import io.helenus.engine.replication.sync.RepairTopology;
+import io.helenus.engine.schema.ChangeLogTable;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.storage.verification.VerifiedRange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Chooses the next scheduled repair (rules: see the package). One thread at a time; does no I/O.
+final class RepairSchedule {
+    /// The schedule is checked at least this often, since a verification can lapse and a replica can return at any time.
+    static final long CHECK_MILLIS_MAX = TimeUnit.MINUTES.toMillis(1);
+
+    private static final long CHECK_MILLIS_MIN = 250;
+    private static final long INTERVAL_MILLIS_MIN = TimeUnit.SECONDS.toMillis(2);
+    private static final long INTERVAL_MILLIS_WITHOUT_GRACE = TimeUnit.MINUTES.toMillis(1);
+
+    /// Unverified ranges wait at most this long: the table is new or its replicas have just changed.
+    private static final long UNVERIFIED_MILLIS = TimeUnit.MINUTES.toMillis(5);
+
+    /// The longest wait of a range with an unverified SSTable that is old enough for cold storage, or with a cold one
+    /// whose object could not be checked.
+    private static final long COLD_MILLIS = TimeUnit.SECONDS.toMillis(20);
+
+    private static final long BYTES_PER_SECOND_MIN = 4 << 20;
+
+    /// Assumed for pacing: bytes read per byte of SSTable.
+    private static final int COMPRESSION_RATIO = 3;
+
+    /// Jobs are short, so that a large table does not delay one that is due more often.
+    private static final int JOB_SEGMENTS = 4;
+
+    /// What to do next.
+    ///
+    /// @param plan null if nothing is due
+    /// @param waitMillis until something may be due
+    record Next(RepairJob.@Nullable Plan plan, long waitMillis) {}
+
+    private static final class TableState {
+        long unverifiedSinceMillis; // 0 if all ranges are verified
+        long notBeforeNanos;
+        boolean hasFailed;
+    }
+
+    private final RepairEnvironment environment;
+    private final RepairServer server;
+    private final RepairSettings settings;
+    private final SegmentPlanner planner;
+    private final Map<UUID, TableState> tables = new HashMap<>();
+    private long waitMillis;
+
+    RepairSchedule(RepairEnvironment environment, RepairServer server, RepairSettings settings) {
+        this.environment = environment;
+        this.server = server;
+        this.settings = settings;
+        planner = new SegmentPlanner(environment);
+    }
+
+    /// The user tables, views and change logs of a cluster.
+    static List<TableSchema> tables(ClusterState state) {
+        return state.schema().keyspaces().values().stream()
+                .filter(keyspace -> !SchemaNames.isSystem(keyspace.name()))
+                .flatMap(keyspace -> keyspace.storedTables().stream())
+                .toList();
+    }
+
+    /// Within which every range of a table is to be verified.
+    long intervalMillis(TableSchema table) {
+        if (ChangeLogTable.isLog(
+                table)) { // it has no grace period, but its rows matter until they expire
+            long third = TimeUnit.SECONDS.toMillis(table.options().defaultTimeToLive()) / 3;
+            return Math.max(
+                    INTERVAL_MILLIS_WITHOUT_GRACE,
+                    Math.min(third, settings.fullInterval().toMillis()));
+        }
+        long grace = TimeUnit.SECONDS.toMillis(table.options().gcGraceSeconds());
+        long third = grace == 0 ? INTERVAL_MILLIS_WITHOUT_GRACE : grace / 3;
+        return Math.max(INTERVAL_MILLIS_MIN, Math.min(third, settings.fullInterval().toMillis()));
+    }
+
+    private long retryMillis(TableSchema table) {
+        return Math.clamp(intervalMillis(table) / 8, CHECK_MILLIS_MIN, CHECK_MILLIS_MAX);
+    }
+
+    /// Notes the end of a scheduled job.
+    void ended(TableSchema table, boolean hasFailed) {
+        TableState state = tables.get(table.id());
+        if (state != null) {
+            state.hasFailed = hasFailed;
+            long pauseMillis = hasFailed ? retryMillis(table) : CHECK_MILLIS_MIN;
+            state.notBeforeNanos =
+                    environment.nanoTime().getAsLong() + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
+        }
+    }
+
+    Next next(ClusterState cluster) {
+        waitMillis = CHECK_MILLIS_MAX;
+        tables.keySet().removeIf(id -> cluster.schema().table(id) == null);
+        Due most = null;
+        double bytesPerSecond = 0;
+        for (TableSchema table :
+                RepairTopology.isVerifying(cluster) ? tables(cluster) : List.<TableSchema>of()) {
+            TableStore store = environment.storage().table(table.id());
+            if (store == null) {
+                waitMillis = Math.min(waitMillis, retryMillis(table)); // it is being created
+                continue;
+            }
+            bytesPerSecond +=
+                    2_000.0 * COMPRESSION_RATIO * planner.bytes(table) / intervalMillis(table);
+            Due due = due(table, store);
+            if (due.urgency >= 0 && (most == null || due.urgency > most.urgency)) {
+                most = due;
+            }
+        }
+        return new Next(
+                most == null ? null : plan(most, rate(bytesPerSecond)),
+                Math.max(CHECK_MILLIS_MIN, waitMillis));
+    }
+
+    private long rate(double needed) {
+        long limit = settings.autoBytesPerSecond();
+        long rate = Math.max(BYTES_PER_SECOND_MIN, (long) Math.min(needed, 0x1p40));
+        return limit == 0 ? rate : Math.min(rate, limit);
+    }
+
+    /// The ranges of one table that this node should repair now.
+    private static final class Due {
+        final TableSchema table;
+        final TableState state;
+        final List<ReplicatedRange> incremental = new ArrayList<>();
+        final List<ReplicatedRange> full = new ArrayList<>();
+
+        /// How many intervals the most overdue range is late; negative if none is due.
+        double urgency = -1;
+
+        long latestToken; // the left bound of that range
+        boolean isFull; // whether that range is to be read in full
+
+        Due(TableSchema table, TableState state) {
+            this.table = table;
+            this.state = state;
+        }
+    }
+
+    private Due due(TableSchema table, TableStore store) {
+        long nanos = environment.nanoTime().getAsLong();
+        TableState state =
+                tables.computeIfAbsent(
+                        table.id(),
+                        _ -> {
+                            TableState created = new TableState();
+                            created.notBeforeNanos = nanos;
+                            return created;
+                        });
+        Due due = new Due(table, state);
+        if (state.notBeforeNanos - nanos > 0) {
+            waitMillis =
+                    Math.min(
+                            waitMillis,
+                            TimeUnit.NANOSECONDS.toMillis(state.notBeforeNanos - nanos) + 1);
+            return due;
+        }
+        long now = environment.nowMillis();
+        boolean hasUnverified = false;
+        List<SSTable> old = awaitingColdStorage(table, store, now);
+        List<SSTable> unreachable =
+                store.sstables().stream()
+                        .filter(file -> server.coldObjects().lastFailure(file) != null)
+                        .toList();
+        for (ReplicatedRange range : environment.topology().sharedRanges(table.keyspace())) {
+            for (VerifiedRange part : environment.topology().verifications(store, List.of(range))) {
+                if (!part.isVerified()
+                        && (state.unverifiedSinceMillis == 0
+                                || state.unverifiedSinceMillis > now)) {
+                    state.unverifiedSinceMillis = now;
+                }
+                hasUnverified |= !part.isVerified();
+                consider(
+                        due,
+                        range,
+                        part,
+                        now,
+                        old.stream().anyMatch(part::lacks)
+                                || unreachable.stream().anyMatch(part::overlaps));
+            }
+        }
+        state.unverifiedSinceMillis = hasUnverified ? state.unverifiedSinceMillis : 0;
+        return due;
+    }
+
+    /// The local SSTables that are old enough for cold storage. They move once they are verified.
+    private List<SSTable> awaitingColdStorage(TableSchema table, TableStore store, long now) {
+        if (!table.options().coldStorage().isSet()) {
+            return List.of();
+        }
+        waitMillis = Math.min(waitMillis, COLD_MILLIS);
+        long horizon = table.options().coldHorizon(now);
+        return store.sstables().stream()
+                .filter(file -> file.file().maxTimestamp() <= horizon && !file.isCold())
+                .toList();
+    }
+
+    private void consider(
+            Due due, ReplicatedRange range, VerifiedRange part, long now, boolean isUrgent) {
+        long interval = intervalMillis(due.table);
+        int rank = range.replicas().indexOf(environment.topology().self());
+        long delay = part.isVerified() ? interval / 2 : Math.min(interval / 2, UNVERIFIED_MILLIS);
+        delay = isUrgent ? Math.min(delay, COLD_MILLIS) : delay;
+        long since = part.isVerified() ? part.verifiedAtMillis() : due.state.unverifiedSinceMillis;
+        // A time in the future means that the clock was set back.
+        long lateMillis =
+                since > now ? 0 : now - since - delay - delay * rank / range.replicas().size();
+        if (lateMillis < 0) {
+            waitMillis = Math.min(waitMillis, -lateMillis);
+            return;
+        }
+        long retry = retryMillis(due.table);
+        if (range.isMoving()
+                || !range.replicas().stream().allMatch(this::isUp)
+                || rank > 0
+                        && server.hasServedWithin(
+                                due.table.id(), TimeUnit.MILLISECONDS.toNanos(retry))) {
+            waitMillis = Math.min(waitMillis, retry);
+            return;
+        }
+        boolean isFull = now - part.fullAtMillis() >= settings.fullInterval().toMillis();
+        (isFull ? due.full : due.incremental).add(range.part(part.left(), part.right()));
+        if ((double) lateMillis / interval > due.urgency) {
+            due.urgency = (double) lateMillis / interval;
+            due.latestToken = part.left();
+            due.isFull = isFull;
+        }
+    }
+
+    private boolean isUp(UUID host) {
+        ReplicaNode node = environment.replicas().node(host);
+        return node != null && node.isUp();
+    }
+
+    private RepairJob.Plan plan(Due due, long bytesPerSecond) {
+        List<Segment> segments =
+                new ArrayList<>(planner.divide(due.table, due.isFull ? due.full : due.incremental));
+        int first = 0;
+        while (segments.get(first).ranges().stream()
+                .noneMatch(range -> range.left() == due.latestToken)) {
+            first++;
+        }
+        // Segments that keep failing are the most overdue ones, and must not starve the others.
+        Collections.rotate(
+                segments,
+                due.state.hasFailed ? environment.random().nextInt(segments.size()) : -first);
+        return new RepairJob.Plan(
+                RepairRequest.of(Trigger.SCHEDULE, List.of(due.table.id()), due.isFull),
+                List.copyOf(segments.subList(0, Math.min(JOB_SEGMENTS, segments.size()))),
+                bytesPerSecond,
+                TimeUnit.MILLISECONDS.toNanos(intervalMillis(due.table) / 4));
+    }
+}

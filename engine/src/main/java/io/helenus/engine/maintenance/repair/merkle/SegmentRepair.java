@@ -1,0 +1,474 @@
+package io.helenus.engine.maintenance.repair.merkle;
+
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.sync.ReplicaSync;
+import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
+import io.helenus.engine.replication.sync.RowExchange;
+import io.helenus.engine.replication.sync.SyncRanges;
+import io.helenus.engine.replication.sync.SyncSession;
+import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.util.throttle.Throttle;
+import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/// Coordinates one attempt to repair a [Segment] (protocol: see the package). Used once; one thread, which it blocks.
+public final class SegmentRepair {
+    private static final int PAGE_RANGES_MAX = 1_024;
+    private static final long TRANSIT_NANOS_MAX = 5_000_000_000L;
+    private static final Comparator<KeyRange> KEY_ORDER =
+            Comparator.<KeyRange, byte[]>comparing(range -> range.start, Arrays::compareUnsigned)
+                    .thenComparing(range -> range.end, Arrays::compareUnsigned);
+
+    /// How to repair.
+    ///
+    /// @param isFull whether to read all rows, not only the changed ones
+    /// @param isPreview whether to count the differences and change nothing
+    /// @param isAutomatic whether no operator has asked for the repair
+    /// @param flushAgeNanos replicas flush memtables older than this, since only SSTables can be verified
+    /// @param bytesPerSecond that each replica reads; 0 for its own limit alone
+    public record Mode(
+            boolean isFull,
+            boolean isPreview,
+            boolean isAutomatic,
+            long flushAgeNanos,
+            long bytesPerSecond) {
+
+        /// An operator's full repair reads everything. So does one that does not flush: a screening scan may leave out a
+        /// late write in a memtable, which only the automatic schedule is sure to come back for.
+        boolean avoidsCold() {
+            return isAutomatic || (!isFull && flushAgeNanos != Long.MAX_VALUE);
+        }
+    }
+
+    /// A replica's response to `SCAN`.
+    private static final class Scan {
+        final ReplicaNode node;
+        final long rootHash;
+        final byte[] end;
+
+        Scan(ReplicaNode node, long rootHash, byte[] end) {
+            this.node = node;
+            this.rootHash = rootHash;
+            this.end = end;
+        }
+    }
+
+    private final RepairServer server;
+    private final RepairEnvironment environment;
+    private final Segment segment;
+    private final Mode mode;
+    private final RepairCounters counters;
+    private final BooleanSupplier isCancelled;
+    private final Throttle pace;
+    private final long openedAtNanos;
+    private List<ReplicaNode> nodes = List.of();
+    private Predicate<ReplicaNode> targets = _ -> true;
+    private long nowSeconds = Long.MAX_VALUE;
+    private long keptAliveAtNanos; // since the session began
+    private boolean isFull;
+    private boolean screens;
+    private boolean hasWritten;
+
+    public SegmentRepair(
+            RepairServer server,
+            Segment segment,
+            Mode mode,
+            RepairCounters counters,
+            BooleanSupplier isCancelled) {
+        this.server = server;
+        this.segment = segment;
+        this.mode = mode;
+        this.counters = counters;
+        this.isCancelled = isCancelled;
+        environment = server.environment();
+        pace =
+                new Throttle(
+                        mode.bytesPerSecond(), environment.nanoTime(), environment.timer()::sleep);
+        openedAtNanos = environment.nanoTime().getAsLong();
+    }
+
+    /// @param hostIds the replicas to compare, this node among them; only all of them together can be verified
+    /// @return false if nothing had changed since the last verification
+    /// @throws ReplicaSyncException if a replica fails; rows that were copied before stay
+    public boolean run(List<UUID> hostIds) throws ReplicaSyncException {
+        nodes = environment.sync().live(hostIds);
+        Messenger messenger = server.messenger();
+        if (messenger == null) {
+            throw new ReplicaSyncException(
+                    Reason.UNREACHABLE, "Internode messaging has not started yet");
+        }
+        for (ReplicaNode node : nodes) {
+            if (!node.isSelf() && messenger.versionOf(node.endpoint()) < MessagingVersion.V4) {
+                copyPages(hostIds, node);
+                return true;
+            }
+        }
+        SessionClient client = new SessionClient(server, messenger, counters);
+        boolean isCommitted = false;
+        try {
+            List<KeyRange> keys = open(client, hostIds);
+            boolean wasCompared = !keys.isEmpty();
+            while (!keys.isEmpty()) {
+                requireNotCancelled();
+                repairPage(client, keys, screens);
+            }
+            isCommitted = !mode.isPreview() && commit(client, wasCompared);
+            return wasCompared;
+        } catch (BufferUnderflowException
+                | IllegalArgumentException
+                | IndexOutOfBoundsException e) {
+            throw new ReplicaSyncException(
+                    Reason.REJECTED, "A replica's response is malformed: " + e);
+        } finally {
+            if (!isCommitted) {
+                client.close(nodes);
+            }
+        }
+    }
+
+    /// Writes only to this node, which may be a pending replica, and neither fsyncs nor verifies anything. For streaming.
+    ///
+    /// @param afterPage gets what the counters have gained
+    public void pull(ReplicaSync.Pace afterPage) throws ReplicaSyncException {
+        nodes = environment.sync().live(segment.replicas());
+        targets = ReplicaNode::isSelf;
+        SessionClient client =
+                new SessionClient(server, Objects.requireNonNull(server.messenger()), counters);
+        try {
+            List<KeyRange> keys = open(client, segment.replicas());
+            while (!keys.isEmpty()) {
+                repairPage(client, keys, false);
+                afterPage.passed(
+                        counters.bytesSent().getAndSet(0),
+                        (int) counters.partitions().getAndSet(0));
+            }
+        } finally {
+            client.close(nodes);
+        }
+    }
+
+    /// Whether rows were sent to a replica.
+    public boolean hasWritten() {
+        return hasWritten;
+    }
+
+    private void requireNotCancelled() throws ReplicaSyncException {
+        if (isCancelled.getAsBoolean()) {
+            throw new ReplicaSyncException(Reason.REJECTED, "The repair was cancelled");
+        }
+    }
+
+    /// @return the keys to compare, ascending
+    private List<KeyRange> open(SessionClient client, List<UUID> hostIds)
+            throws ReplicaSyncException {
+        ByteWriter request = client.request(Wire.OPEN);
+        Wire.writeUuid(segment.table().id(), request);
+        request.writeVarint(hostIds.size());
+        hostIds.forEach(host -> Wire.writeUuid(host, request));
+        request.writeVarint(segment.ranges().size());
+        segment.ranges().forEach(range -> request.writeLong(range.left()).writeLong(range.right()));
+        boolean verifiesCold = environment.topology().verifiesCold(segment.table().id());
+        // The option needs feature level 4, so every replica knows this flag.
+        boolean trustsCold =
+                mode.isAutomatic()
+                        && !verifiesCold
+                        && segment.table().options().coldStorage().isSet();
+        int flags = (mode.isFull() ? Wire.READS_ALL : 0) | (trustsCold ? Wire.TRUSTS_COLD : 0);
+        request.writeByte(flags).writeLong(mode.flushAgeNanos());
+        SortedSet<Long> truncations = new TreeSet<>();
+        Set<Long> fingerprints = new HashSet<>();
+        SortedSet<Long> changed = new TreeSet<>();
+        for (ByteBuffer in : client.call(nodes, request)) {
+            nowSeconds =
+                    Math.min(nowSeconds, in.getLong()); // a fast clock must not hide live cells
+            truncations.add(in.getLong());
+            fingerprints.add(in.getLong());
+            counters.bytesRead().addAndGet(in.getLong());
+            if (in.get() == 0) {
+                isFull = true;
+            } else {
+                for (int left = Wire.count(in); left > 0; left--) {
+                    changed.add(in.getLong());
+                }
+            }
+        }
+        requireNoTruncation(truncations.first(), truncations.last());
+        isFull |= fingerprints.size() > 1;
+        boolean sharesVerification = fingerprints.size() == 1 && !fingerprints.contains(0L);
+        screens = verifiesCold && sharesVerification && mode.avoidsCold();
+        List<KeyRange> keys = new ArrayList<>();
+        if (isFull) {
+            segment.ranges().forEach(range -> keys.add(SyncRanges.keys(tokens(range))));
+        } else {
+            changed.forEach(token -> keys.add(SyncRanges.keys(new TokenRange(token - 1, token))));
+        }
+        return keys;
+    }
+
+    private static TokenRange tokens(ReplicatedRange range) {
+        return new TokenRange(range.left(), range.right());
+    }
+
+    /// A truncation reaches the replicas at different times, and in between repair would copy the rows back. It may
+    /// still be under way while the replicas' last truncations are further apart than the latest one is old.
+    private void requireNoTruncation(long latestAgeNanos, long earliestAgeNanos)
+            throws ReplicaSyncException {
+        long spread = Math.min(server.timeoutNanos(), earliestAgeNanos - latestAgeNanos);
+        if (latestAgeNanos <= Math.max(spread, transitNanos())) {
+            throw new ReplicaSyncException(Reason.UNREACHABLE, "The table is being truncated");
+        }
+    }
+
+    /// The longest time that a write is in transit, as far as replicas take its age into account.
+    private long transitNanos() {
+        return Math.min(TRANSIT_NANOS_MAX, environment.timeouts().write().toNanos());
+    }
+
+    /// Repairs the first page of some keys and removes it from them.
+    ///
+    /// @param isScreening whether to leave out cold data at first (see the package)
+    private void repairPage(SessionClient client, List<KeyRange> keys, boolean isScreening)
+            throws ReplicaSyncException {
+        List<KeyRange> first = keys.subList(0, Math.min(PAGE_RANGES_MAX, keys.size()));
+        List<KeyRange> page = List.copyOf(first);
+        int flags = isScreening ? Wire.SCREENING : 0;
+        List<Scan> scans =
+                scan(
+                        client,
+                        nodes.stream().filter(ReplicaNode::isSelf).toList(),
+                        page,
+                        flags | Wire.LEADING);
+        byte[] end = scans.getFirst().end;
+        List<ReplicaNode> unscanned = nodes.stream().filter(node -> !node.isSelf()).toList();
+        while (!unscanned.isEmpty()) {
+            List<Scan> latest = scan(client, unscanned, before(page, end), flags);
+            byte[] earlier =
+                    latest.stream()
+                            .map(scan -> scan.end)
+                            .filter(key -> key.length > 0)
+                            .min(Arrays::compareUnsigned)
+                            .orElse(Wire.NO_KEY);
+            if (earlier.length > 0) {
+                end = earlier;
+                scans.clear();
+            }
+            latest.stream().filter(scan -> Arrays.equals(scan.end, earlier)).forEach(scans::add);
+            unscanned =
+                    nodes.stream()
+                            .filter(node ->
+                                    scans.stream().noneMatch(scan -> scan.node.equals(node)))
+                            .toList();
+        }
+        NavigableSet<KeyRange> differing = differences(client, scans);
+        if (isScreening) {
+            List<KeyRange> suspects = union(differing);
+            while (!suspects.isEmpty()) {
+                requireNotCancelled();
+                repairPage(client, suspects, false);
+            }
+        } else if (!differing.isEmpty()) {
+            exchange(client, differing, before(page, end));
+        }
+        first.clear();
+        keys.addAll(0, from(page, end));
+    }
+
+    private List<Scan> scan(
+            SessionClient client, List<ReplicaNode> on, List<KeyRange> page, int flags)
+            throws ReplicaSyncException {
+        ByteWriter request = client.request(Wire.SCAN).writeLong(nowSeconds);
+        request.writeLong(segment.table().options().gcGraceSeconds());
+        // The coordinator and the others read in turn, so each needs twice the rate.
+        request.writeLong(2 * mode.bytesPerSecond()).writeByte(flags);
+        request.writeVarint(page.size());
+        for (KeyRange range : page) {
+            Wire.writeKey(range.start, request);
+            Wire.writeKey(range.end, request);
+        }
+        List<Scan> scans = new ArrayList<>();
+        for (ByteBuffer in : client.call(on, request)) {
+            long rootHash = in.getLong();
+            counters.bytesRead().addAndGet(in.getLong());
+            scans.add(new Scan(on.get(scans.size()), rootHash, Wire.key(in)));
+        }
+        return scans;
+    }
+
+    /// @param end empty for none
+    private static List<KeyRange> before(List<KeyRange> ranges, byte[] end) {
+        return end.length == 0
+                ? ranges
+                : ranges.stream()
+                        .map(range ->
+                                isBefore(range.end, end)
+                                        ? range
+                                        : new KeyRange(range.start, end, false))
+                        .filter(range -> !range.isEmpty())
+                        .toList();
+    }
+
+    /// The complement of [#before].
+    private static List<KeyRange> from(List<KeyRange> ranges, byte[] start) {
+        return start.length == 0
+                ? List.of()
+                : ranges.stream()
+                        .map(range ->
+                                isBefore(range.start, start)
+                                        ? new KeyRange(start, range.end, false)
+                                        : range)
+                        .filter(range -> !range.isEmpty())
+                        .toList();
+    }
+
+    private static boolean isBefore(byte[] key, byte[] other) {
+        return Arrays.compareUnsigned(key, other) < 0;
+    }
+
+    private static NavigableSet<KeyRange> differences(SessionClient client, List<Scan> scans)
+            throws ReplicaSyncException {
+        RowTree local = client.localSession().tree();
+        NavigableSet<KeyRange> differing = new TreeSet<>(KEY_ORDER);
+        Set<Long> rootHashes = new HashSet<>(Set.of(local.rootHash()));
+        for (Scan scan : scans) {
+            if (rootHashes.add(scan.rootHash)) { // equal replicas have the same differences
+                new TreeDescent(client, local, scan.node, differing::add).run(scan.rootHash);
+            }
+        }
+        return differing;
+    }
+
+    /// Joins only ranges that overlap: a gap between two differences may hold any amount of cold data.
+    private static List<KeyRange> union(NavigableSet<KeyRange> ranges) {
+        List<KeyRange> joined = new ArrayList<>();
+        for (KeyRange next : ranges) {
+            if (joined.isEmpty() || isBefore(joined.getLast().end, next.start)) {
+                joined.add(next);
+            } else if (isBefore(joined.getLast().end, next.end)) {
+                joined.add(new KeyRange(joined.removeLast().start, next.end, false));
+            }
+        }
+        return joined;
+    }
+
+    private void exchange(
+            SessionClient client, NavigableSet<KeyRange> differing, List<KeyRange> page)
+            throws ReplicaSyncException {
+        RowTree local = client.localSession().tree();
+        counters.rows().addAndGet(differing.size());
+        RowExchange exchange =
+                environment
+                        .sync()
+                        .exchange(segment.table().id(), nodes, coalesce(differing, local, page));
+        while (exchange.hasNext()) {
+            requireNotCancelled();
+            RowExchange.Step step = exchange.read(targets);
+            if (!mode.isPreview() && step.mutations() > 0) {
+                client.localSession().requireIntact();
+                hasWritten = true;
+                // A replica ignores the rows if it has been truncated since the session began.
+                exchange.write(environment.nanoTime().getAsLong() - openedAtNanos + transitNanos());
+                counters.bytesSent().addAndGet(step.remoteMutationBytes());
+            }
+            counters.bytesRead().addAndGet(step.bytesRead());
+            counters.bytesSent().addAndGet(step.remoteReadBytes());
+            counters.partitions().addAndGet(step.mutations());
+            pace.charge(step.bytesRead() / nodes.size());
+            server.throttle().charge(step.bytesRead() / nodes.size());
+            keepAlive(client);
+        }
+    }
+
+    /// Copying many rows can take longer than replicas keep an idle session.
+    private void keepAlive(SessionClient client) throws ReplicaSyncException {
+        long elapsed = environment.nanoTime().getAsLong() - openedAtNanos;
+        if (elapsed - keptAliveAtNanos > server.timeoutNanos() / 2) {
+            keptAliveAtNanos = elapsed;
+            var _ = client.call(nodes, client.request(Wire.CHILDREN).writeVarint(0));
+        }
+    }
+
+    /// Joins neighbouring differences that have no equal row between them, so a missing run of rows is read as a range.
+    private static List<KeyRange> coalesce(
+            NavigableSet<KeyRange> differing, RowTree local, List<KeyRange> page) {
+        List<KeyRange> joined = new ArrayList<>();
+        int index = 0; // of the page's range that the last difference is in
+        for (KeyRange next : differing) {
+            KeyRange last = joined.isEmpty() ? null : joined.getLast();
+            if (last != null
+                    && isBefore(next.start, page.get(index).end)
+                    && !local.hasLeafIn(/* start= */ last.end, /* end= */ next.start)) {
+                byte[] end = isBefore(last.end, next.end) ? next.end : last.end;
+                joined.set(joined.size() - 1, new KeyRange(last.start, end, false));
+            } else {
+                joined.add(next);
+            }
+            while (!isBefore(next.start, page.get(index).end)) {
+                index++;
+            }
+        }
+        return joined;
+    }
+
+    /// @return whether the verification was recorded
+    private boolean commit(SessionClient client, boolean wasCompared) throws ReplicaSyncException {
+        boolean isSettled = true;
+        for (ByteBuffer in :
+                client.call(nodes, client.request(Wire.PREPARE).writeByte(wasCompared ? 1 : 0))) {
+            isSettled &= in.get() != 0;
+        }
+        if (isSettled) {
+            int kind = isFull ? Wire.FULL : Wire.INCREMENTAL;
+            var _ =
+                    client.call(
+                            nodes,
+                            client.request(Wire.COMMIT)
+                                    .writeByte(wasCompared ? kind : Wire.UNCHANGED));
+        }
+        return isSettled;
+    }
+
+    /// Compares pages of rows, which is all that a replica of an earlier release supports. This verifies nothing.
+    private void copyPages(List<UUID> hostIds, ReplicaNode older) throws ReplicaSyncException {
+        if (mode.isPreview()) {
+            throw new ReplicaSyncException(
+                    Reason.REJECTED,
+                    "Replica %s runs an earlier release, which cannot preview a repair"
+                            .formatted(older.endpoint()));
+        }
+        Set<UUID> all = new LinkedHashSet<>(hostIds);
+        SyncSession session = environment.sync().begin(all);
+        environment
+                .sync()
+                .copyRows(
+                        segment.table().id(),
+                        segment.ranges().stream().map(SegmentRepair::tokens).toList(),
+                        new ReplicaSync.Nodes(all, all, Set.of()),
+                        (bytes, mutations) -> {
+                            counters.bytesSent().addAndGet(bytes);
+                            counters.partitions().addAndGet(mutations);
+                            hasWritten |= mutations > 0;
+                            server.throttle().charge(bytes);
+                        });
+        session.makeDurable();
+    }
+}

@@ -1,0 +1,82 @@
+package io.helenus.engine.maintenance.repair.merkle;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.UUID;
+
+/// The operations and field encodings of the `REPAIR` verb (see the package). Malformed input causes an
+/// [IllegalArgumentException] or a [java.nio.BufferUnderflowException].
+final class Wire {
+    static final int OPEN = 0;
+    static final int SCAN = 1;
+    static final int CHILDREN = 2;
+    static final int ROWS = 3;
+    static final int PREPARE = 4;
+    static final int COMMIT = 5;
+    static final int CLOSE = 6;
+
+    // Flags of OPEN.
+    static final int READS_ALL = 1;
+    static final int TRUSTS_COLD = 2;
+
+    // Flags of SCAN.
+    static final int LEADING = 1;
+    static final int SCREENING = 2;
+
+    // The argument of COMMIT.
+    static final int UNCHANGED = 0;
+    static final int INCREMENTAL = 1;
+    static final int FULL = 2;
+
+    /// The failure code for a condition that passes by itself.
+    static final int RETRY = 270;
+
+    static final byte[] NO_KEY = {};
+
+    private Wire() {}
+
+    static ByteBuffer buffer(ByteWriter bytes) {
+        return ByteBuffer.wrap(bytes.array(), 0, bytes.length());
+    }
+
+    static long varint(ByteBuffer in) {
+        long value = 0;
+        for (int shift = 0; shift < Long.SIZE; shift += 7) {
+            byte next = in.get();
+            value |= (long) (next & 0x7f) << shift;
+            if (next >= 0) {
+                return value;
+            }
+        }
+        throw new IllegalArgumentException("A number in a repair message is longer than 10 bytes");
+    }
+
+    /// The length of a list. Every item has at least one byte.
+    static int count(ByteBuffer in) {
+        long count = varint(in);
+        if (count < 0 || count > in.remaining()) {
+            throw new IllegalArgumentException(
+                    "A repair message has a list of %d items, but %d bytes remain"
+                            .formatted(count, in.remaining()));
+        }
+        return (int) count;
+    }
+
+    static byte[] key(ByteBuffer in) {
+        byte[] key = new byte[count(in)];
+        in.get(key);
+        return key;
+    }
+
+    static void writeKey(byte[] key, ByteWriter out) {
+        out.writeVarint(key.length).writeBytes(key);
+    }
+
+    static UUID uuid(ByteBuffer in) {
+        return new UUID(in.getLong(), in.getLong());
+    }
+
+    static void writeUuid(UUID id, ByteWriter out) {
+        out.writeLong(id.getMostSignificantBits()).writeLong(id.getLeastSignificantBits());
+    }
+}

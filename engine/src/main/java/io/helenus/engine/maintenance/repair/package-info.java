@@ -1,0 +1,38 @@
+/// Decides what anti-entropy repair compares and when: operator commands, the automatic schedule, and repairs of nodes
+/// that missed writes. [io.helenus.engine.maintenance.repair.merkle] does the comparing.
+///
+/// | class | job |
+/// |---|---|
+/// | `RepairService` | the entry point: starts, lists, cancels and resumes jobs; any thread |
+/// | `RepairRequest`, `RepairProgress`, `RepairSettings` | what a job is to do, how far it is, and the node's settings |
+/// | `RepairJob` | repairs a list of segments, with retries, on one to four repair threads |
+/// | `SegmentPlanner` | divides token ranges into segments of about 64 MiB |
+/// | `AutoRepair` | runs one background job at a time; a `BackgroundTask` that metadata changes also wake |
+/// | `RepairSchedule` | which ranges are due, and at what rate to read them |
+/// | `MissedWrites` | asks a node to repair itself after this one has dropped a hint for it |
+/// | `RepairHistory` | the latest jobs, in memory and in a file |
+/// | `TableRepairStatus` | how recently the ranges of a table were verified |
+///
+/// # Schedule
+///
+/// A table's *interval* is a third of its `gc_grace_seconds`. A range is due half an interval after its last
+/// verification, which leaves the other half for the work. The range's first replica repairs it. The others are due a
+/// little later each, so they take over if the first one has automatic repair disabled. Nodes do not coordinate otherwise:
+/// two repairs of one range are wasteful but correct. A range waits while it has a pending replica or one that is down.
+/// A range is due after 20 s if an SSTable waits for its verification to move to cold storage, or the last check of
+/// a cold object failed.
+///
+/// # Resuming
+///
+/// Verifications are the durable progress. The file `repair-history` in the metadata directory, a JSON object with the
+/// members `version` (1) and `jobs`, is replaced when a job that is not a scheduled one begins or ends. After a restart,
+/// a job that it lists as running continues with the ranges that have not been verified since the job began.
+///
+/// # Messages
+///
+/// `REPAIR_REQUEST`, from internode version 4, has an empty request and response. It asks the recipient to repair all of
+/// its ranges now.
+@NullMarked
+package io.helenus.engine.maintenance.repair;
+
+import org.jspecify.annotations.NullMarked;

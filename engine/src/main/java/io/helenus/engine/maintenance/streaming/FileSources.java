@@ -1,0 +1,63 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/// Chooses, for each range with several sources, the one that sends SSTables: preferably one in this data centre, then
+/// one that can send files, then the one with the least to send so far. The same input gives the same choice.
+final class FileSources {
+    /// The ranges of one keyspace whose SSTables come from one source.
+    record Assignment(UUID source, List<Part> parts) {}
+
+    private record Key(String keyspace, UUID source) {}
+
+    private FileSources() {}
+
+    static List<Assignment> assign(Transfers transfers, List<Part> parts) {
+        ClusterState state = transfers.environment().cluster().state();
+        String local = datacenter(state, transfers.environment().cluster().hostId());
+        Map<Key, Double> shares = new HashMap<>(); // never iterated
+        Map<Key, List<Part>> assigned = new LinkedHashMap<>();
+        for (Part part : parts) {
+            String keyspace = part.keyspace().name();
+            Comparator<UUID> preference =
+                    Comparator.comparing((UUID id) -> !datacenter(state, id).equals(local))
+                            .thenComparing(id -> !transfers.streamsFiles(id))
+                            .thenComparing(id -> shares.getOrDefault(new Key(keyspace, id), 0.0))
+                            .thenComparing(Comparator.naturalOrder());
+            Map<Key, List<TokenRange>> ofPart = new LinkedHashMap<>();
+            for (TokenRange range : part.ranges()) {
+                Key key = new Key(keyspace, Collections.min(part.from(), preference));
+                shares.merge(key, range.share(), Double::sum);
+                ofPart.computeIfAbsent(key, _ -> new ArrayList<>()).add(range);
+            }
+            ofPart.forEach((key, ranges) ->
+                    assigned.computeIfAbsent(key, _ -> new ArrayList<>())
+                            .add(
+                                    new Part(
+                                            part.keyspace(),
+                                            ranges,
+                                            part.from(),
+                                            part.fallback(),
+                                            part.isPending())));
+        }
+        return assigned.entrySet().stream()
+                .map(each -> new Assignment(each.getKey().source(), each.getValue()))
+                .toList();
+    }
+
+    private static String datacenter(ClusterState state, UUID hostId) {
+        ClusterNode node = state.node(hostId);
+        return node == null ? "" : node.location().dataCenter();
+    }
+}

@@ -1,0 +1,112 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.maintenance.streaming.TransferException.Reason;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.SSTableDraft;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.sstable.file.BlockImporter;
+import io.helenus.sstable.model.ByteWriter;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Builds SSTables from exported blocks and adds them to a table all at once. Create it before the source's files are
+/// pinned. Closed without [#publish], or interrupted by a crash, it leaves nothing behind. One thread.
+public final class IncomingSSTables implements AutoCloseable {
+    private record OpenFile(SSTableDraft draft, BlockImporter importer) {}
+
+    private final TableStore table;
+    private final long startNanos;
+    private final long incarnation;
+    private final List<SSTable> finished = new ArrayList<>();
+    private byte[] schemaHeader = {};
+    private @Nullable OpenFile open;
+
+    public IncomingSSTables(TableStore table) {
+        this.table = table;
+        startNanos = table.engine().nanoTime();
+        incarnation = table.incarnation();
+    }
+
+    /// Copies a slice of one of this node's own SSTables.
+    public void copy(SSTableSlice slice, Transfer transfer) throws IOException, TransferException {
+        beginFile(slice.file().reader().schemaHeader());
+        ByteWriter chunk = new ByteWriter();
+        byte[] position = SSTableSlice.NO_POSITION;
+        do {
+            transfer.requireWanted();
+            position = slice.read(position, chunk.clear());
+            append(chunk.array(), chunk.length());
+        } while (position.length > 0);
+        endFile();
+    }
+
+    /// @param header of the source's file, which may name columns that the table has dropped since
+    void beginFile(byte[] header) {
+        schemaHeader = header;
+    }
+
+    void append(byte[] blocks, int length) throws IOException {
+        if (length == 0) {
+            return; // an SSTable is never empty
+        }
+        if (open == null) {
+            SSTableDraft draft = newDraft();
+            open = new OpenFile(draft, new BlockImporter(draft.writer()));
+            draft.writer().describeAs(schemaHeader);
+        }
+        open.importer().append(blocks, 0, length);
+    }
+
+    private SSTableDraft newDraft() throws IOException {
+        synchronized (table.fileLock()) {
+            if (table.isClosed()) {
+                throw new IOException("Table %s is closed".formatted(table));
+            }
+            return table.newAnnouncedDraft(table.settings().flushed());
+        }
+    }
+
+    /// Fsyncs the current file and builds its index parts.
+    void endFile() throws IOException {
+        if (open != null) {
+            finished.add(open.draft().finish(0));
+            open = null;
+            table.indexes().complete(finished.getLast());
+        }
+    }
+
+    /// Adds the files to the table, durably.
+    ///
+    /// @return how many partitions they have
+    /// @throws TransferException if the table was truncated meanwhile: the files may predate that
+    public long publish() throws IOException, TransferException {
+        List<SSTable> files = List.copyOf(finished);
+        if (files.isEmpty()) {
+            return 0;
+        }
+        long partitions =
+                files.stream().mapToLong(file -> file.reader().metadata().partitions()).sum();
+        synchronized (table.fileLock()) {
+            if (table.hasEnded(incarnation)
+                    || table.isTruncatedWithin(table.engine().nanoTime() - startNanos)) {
+                throw new TransferException(
+                        Reason.TRANSIENT, "Table %s was truncated meanwhile".formatted(table));
+            }
+            finished.clear(); // the table owns them from here on, even if this fails
+            table.addFiles(files, incarnation);
+        }
+        return partitions;
+    }
+
+    @Override
+    public void close() throws IOException {
+        table.giveUp(finished);
+        finished.clear();
+        if (open != null) {
+            open.draft().close();
+            open = null;
+        }
+    }
+}

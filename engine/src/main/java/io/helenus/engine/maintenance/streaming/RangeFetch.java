@@ -1,0 +1,317 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.maintenance.streaming.TransferException.Reason;
+import io.helenus.engine.replication.sync.ReplicaSync;
+import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.replication.sync.SyncSession;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Fetches token ranges of keyspaces to this node, with their Paxos state, and retries until that is complete. One thread
+/// runs it; any thread may cancel it or read its progress.
+public final class RangeFetch implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RangeFetch.class);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// After so many rejected attempts without progress, about 30 s, streaming counts as blocked.
+    private static final int REJECTIONS_MAX = 15;
+
+    /// Ranges of all tables of a keyspace that come from the same nodes. This node ends up with everything that any
+    /// of them has.
+    ///
+    /// @param from host ids of the sources; empty if every replica of the ranges is dead
+    /// @param fallback host ids of the replicas to read wherever a source has a corrupt SSTable
+    /// @param isPending whether this node does not serve reads of the ranges yet
+    public record Part(
+            KeyspaceSchema keyspace,
+            List<TokenRange> ranges,
+            Set<UUID> from,
+            Set<UUID> fallback,
+            boolean isPending) {}
+
+    /// Identifies work across attempts.
+    private record Key(
+            String keyspace, UUID table, List<List<TokenRange>> ranges, List<Set<UUID>> from) {
+        static Key of(UUID table, List<Part> parts) {
+            return new Key(
+                    parts.getFirst().keyspace().name(),
+                    table,
+                    parts.stream().map(Part::ranges).toList(),
+                    parts.stream().map(Part::from).toList());
+        }
+    }
+
+    private final Transfers transfers;
+    private final TransferEnvironment environment;
+    private final Transfer transfer;
+    private final Set<Key> paxosDone = new HashSet<>(); // never iterated
+    private final Map<Key, TableFetch> fetches = new LinkedHashMap<>();
+    private final Map<Key, TableFetch> completed = new HashMap<>(); // never iterated
+
+    RangeFetch(Transfers transfers, Transfer transfer) {
+        this.transfers = transfers;
+        environment = transfers.environment();
+        this.transfer = transfer;
+    }
+
+    /// Returns when the ranges are durable on this node. May be called again after it has failed.
+    ///
+    /// @param plan called before each attempt; an [IllegalStateException] from it, such as for a source that is down, is
+    ///     retried
+    /// @throws TransferException if the fetch is cancelled, or blocked by an error that needs an operator
+    public void run(Supplier<List<Part>> plan) throws TransferException {
+        try {
+            int rejections = 0;
+            while (true) {
+                transfer.requireWanted();
+                long partitions = transfer.partitions();
+                TransferException failure = attempt(plan);
+                if (failure == null) {
+                    return;
+                }
+                transfer.requireWanted();
+                rejections = transfer.partitions() > partitions ? 0 : rejections;
+                String why = String.valueOf(failure.getMessage());
+                boolean isNew = transfer.setObstacle(why);
+                if (failure.reason() == Reason.BLOCKED
+                        || failure.reason() == Reason.REJECTED && ++rejections >= REJECTIONS_MAX) {
+                    throw new TransferException(Reason.BLOCKED, why, failure);
+                }
+                if (isNew && rejections <= 1) {
+                    LOG.warn("{}: streaming failed: {}; retrying every 2 s", transfer, why);
+                }
+                transfer.pause(RETRY_NANOS);
+            }
+        } finally {
+            // Purging resumes, so unfinished tables need a new flush on their sources.
+            fetches.forEach((key, fetch) -> {
+                fetch.table().resumePurging();
+                if (fetch.isDone()) {
+                    completed.put(key, fetch);
+                }
+            });
+            fetches.clear();
+        }
+    }
+
+    /// @return null if it has succeeded
+    private @Nullable TransferException attempt(Supplier<List<Part>> plan) {
+        try {
+            fetch(plan.get());
+            return null;
+        } catch (TransferException | ReplicaSyncException | RuntimeException e) {
+            return classified(e);
+        }
+    }
+
+    private static TransferException classified(Exception failure) {
+        if (failure instanceof TransferException known) {
+            return known;
+        }
+        Reason reason =
+                switch (failure) {
+                    case ReplicaSyncException sync ->
+                            switch (sync.reason()) {
+                                case UNREACHABLE -> Reason.TRANSIENT;
+                                case REJECTED -> Reason.REJECTED;
+                                case NO_SOUND_REPLICA -> Reason.BLOCKED;
+                            };
+                    case IllegalStateException _ -> Reason.TRANSIENT;
+                    default -> Reason.REJECTED;
+                };
+        return new TransferException(reason, String.valueOf(failure.getMessage()), failure);
+    }
+
+    private void fetch(List<Part> planned) throws TransferException, ReplicaSyncException {
+        List<Part> parts = new ArrayList<>();
+        for (Part part : planned) {
+            if (part.from().isEmpty()) {
+                LOG.error(
+                        "Data of keyspace {} in {} token ranges is lost: no replica of them remains",
+                        part.keyspace().name(),
+                        part.ranges().size());
+            } else {
+                parts.add(part);
+            }
+        }
+        SyncSession session = transfers.sync().begin(List.of(environment.cluster().hostId()));
+        for (Part part : parts) { // first, so that the rows include every commit that it refers to
+            fetchPaxosState(part);
+        }
+        transfers.sync().copyFeedState(feedSources(parts));
+        fetchTables(tableFetches(parts));
+        session.makeDurable();
+        boolean hasViews =
+                parts.stream()
+                        .flatMap(part -> part.keyspace().tables().values().stream())
+                        .anyMatch(TableSchema::isView);
+        if (hasViews && transfer.partitions() > 0) {
+            session.makeViewUpdatesDurable();
+        }
+    }
+
+    private static Set<UUID> feedSources(List<Part> parts) {
+        Set<UUID> sources = new LinkedHashSet<>();
+        for (Part part : parts) {
+            if (part.keyspace().tables().values().stream()
+                    .anyMatch(table -> table.changeLog() != null)) {
+                sources.addAll(part.from());
+            }
+        }
+        return sources;
+    }
+
+    private void fetchPaxosState(Part part) throws ReplicaSyncException {
+        Key key = Key.of(SystemSchema.paxos().id(), List.of(part));
+        if (paxosDone.contains(key)) {
+            return;
+        }
+        Set<UUID> here = Set.of(environment.cluster().hostId());
+        try (SegmentProgress progress = new SegmentProgress(transfer, 0)) {
+            transfers
+                    .sync()
+                    .copyPaxosState(
+                            part.keyspace().tables().values().stream()
+                                    .map(TableSchema::id)
+                                    .toList(),
+                            part.ranges(),
+                            new ReplicaSync.Nodes(part.from(), here, part.fallback()),
+                            part.isPending() ? here : Set.of(),
+                            pace(transfer, progress));
+        } catch (ReplicaSyncException e) {
+            throw e.in(SystemSchema.paxos());
+        }
+        paxosDone.add(key);
+    }
+
+    static ReplicaSync.Pace pace(Transfer transfer, SegmentProgress progress) {
+        return (bytes, partitions) -> {
+            transfer.wrote(partitions);
+            if (transfer.isCancelled()) {
+                throw new CancellationException(transfer + " was cancelled");
+            }
+            progress.received(bytes);
+        };
+    }
+
+    private List<TableFetch> tableFetches(List<Part> parts) throws TransferException {
+        ClusterState state = environment.cluster().state();
+        List<TableFetch> all = new ArrayList<>();
+        for (FileSources.Assignment assigned : FileSources.assign(transfers, parts)) {
+            for (TableSchema schema : assigned.parts().getFirst().keyspace().storedTables()) {
+                if (state.schema().table(schema.id()) != null) {
+                    all.add(tableFetch(schema, assigned));
+                }
+            }
+        }
+        return all;
+    }
+
+    private TableFetch tableFetch(TableSchema schema, FileSources.Assignment assigned)
+            throws TransferException {
+        TableStore table = environment.storage().table(schema.id());
+        if (table == null) {
+            throw new TransferException(
+                    Reason.REJECTED, "This node does not serve table %s".formatted(schema));
+        }
+        Key key = Key.of(schema.id(), assigned.parts());
+        TableFetch fetch = completed.getOrDefault(key, fetches.get(key));
+        if (fetch == null || fetch.table() != table) {
+            table.suspendPurging();
+            fetch = new TableFetch(transfers, transfer, table, assigned.source(), assigned.parts());
+            completed.remove(key);
+            TableFetch ofDroppedTable = fetches.put(key, fetch);
+            if (ofDroppedTable != null) {
+                ofDroppedTable.table().resumePurging();
+            }
+        }
+        return fetch;
+    }
+
+    private void fetchTables(List<TableFetch> all) throws TransferException {
+        List<TableFetch> left = all.stream().filter(fetch -> !fetch.isDone()).toList();
+        if (left.isEmpty()) {
+            return;
+        }
+        Map<TableStore, Integer> open = new HashMap<>(); // guarded by itself; never iterated
+        left.forEach(fetch -> open.merge(fetch.table(), 1, Integer::sum));
+        transfer.setTablesLeft(open.size());
+        ParallelFetches.run(environment.workers(), left, fetch -> step(fetch, fetch::prepare));
+        long bytesLeft = left.stream().mapToLong(TableFetch::bytesLeft).sum();
+        transfer.begin(all.stream().mapToLong(TableFetch::bytesDone).sum(), bytesLeft);
+        transfers.requireDiskSpace(
+                left.getFirst().table(),
+                left.stream().mapToLong(TableFetch::diskBytesNeeded).sum());
+        LOG.info(
+                "{}: streaming about {} bytes of {} tables to this node",
+                transfer,
+                bytesLeft,
+                open.size());
+        ParallelFetches.run(
+                environment.workers(),
+                left,
+                fetch -> {
+                    step(fetch, fetch::run);
+                    synchronized (open) {
+                        open.computeIfPresent(fetch.table(), (_, n) -> n == 1 ? null : n - 1);
+                        transfer.setTablesLeft(open.size());
+                    }
+                });
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        void run() throws TransferException, ReplicaSyncException;
+    }
+
+    private void step(TableFetch fetch, Step step) throws TransferException {
+        try {
+            step.run();
+        } catch (TransferException | ReplicaSyncException | RuntimeException e) {
+            TableSchema schema =
+                    environment.cluster().state().schema().table(fetch.table().name().id());
+            if (schema != null) { // else it was dropped
+                throw classified(e instanceof ReplicaSyncException sync ? sync.in(schema) : e);
+            }
+        }
+    }
+
+    public TransferProgress progress() {
+        return transfer.progress();
+    }
+
+    /// How many partitions were written; one that is in several SSTables counts as often.
+    public long partitions() {
+        return transfer.partitions();
+    }
+
+    /// Makes [#run] fail soon. What has been received stays.
+    public void cancel() {
+        transfer.cancel();
+    }
+
+    /// Cancels it and removes it from `netstats`.
+    @Override
+    public void close() {
+        transfer.close();
+    }
+}

@@ -1,0 +1,207 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.maintenance.streaming.TransferException.Reason;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Chunk;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Opened;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Read;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Selection;
+import io.helenus.engine.replication.request.BlockingWaiter;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.Endpoint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The receiving side of streaming: fetches token ranges of one table's SSTables from one source. Blocks; one thread at
+/// a time.
+///
+/// The caller keeps the table from purging tombstones from before [#prepare] until the last [#receive]: a tombstone that
+/// is written in between may cover data that has yet to arrive.
+public final class SSTableReceiver {
+    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(20);
+
+    /// Two nodes that truncate a table within this time of each other are taken to serve the same `TRUNCATE`.
+    private static final long SAME_TRUNCATION_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Transfers transfers;
+    private final TransferEnvironment environment;
+    private final Transfer transfer;
+    private final TableStore table;
+    private final UUID source;
+
+    /// @param source host id of a node of internode version 4 or later
+    public SSTableReceiver(Transfers transfers, Transfer transfer, TableStore table, UUID source) {
+        this.transfers = transfers;
+        environment = transfers.environment();
+        this.transfer = transfer;
+        this.table = table;
+        this.source = source;
+    }
+
+    /// Makes the source flush the table, so that later calls of [#receive] include every write that it has acknowledged.
+    ///
+    /// @return the ranges with their sizes, cut so that none exceeds a segment
+    public List<SizedRange> prepare(RangeSet ranges) throws TransferException {
+        ByteBuffer request = new Selection(table.name().id(), ranges, false).encode();
+        return TransferMessages.decodeSizes(
+                new Call(Verb.STREAM_PREPARE, request).await().payload());
+    }
+
+    /// Fetches a segment and adds it to the table: all of it, durably, or nothing.
+    ///
+    /// @param acceptsIncomplete whether to take what is left on a source that has discarded an SSTable of the ranges
+    public void receive(List<SizedRange> segment, boolean acceptsIncomplete)
+            throws TransferException {
+        long estimate = SizedRange.bytes(segment);
+        transfers.requireDiskSpace(table, estimate);
+        SegmentProgress progress = new SegmentProgress(transfer, estimate);
+        Selection selection =
+                new Selection(table.name().id(), SizedRange.ranges(segment), acceptsIncomplete);
+        try (progress;
+                IncomingSSTables incoming = new IncomingSSTables(table)) {
+            Message response = new Call(Verb.STREAM_OPEN, selection.encode()).await();
+            Opened opened = Opened.decode(response.payload());
+            try {
+                requireSameTruncations(opened);
+                awaitSchema(response.epoch());
+                for (int file = 0; file < opened.files(); file++) {
+                    receiveFile(opened.session(), file, incoming, progress);
+                }
+            } finally {
+                close(opened.session());
+            }
+            transfer.requireWanted();
+            transfer.wrote(incoming.publish());
+            progress.complete();
+        } catch (IOException e) {
+            throw new TransferException(
+                    Reason.REJECTED,
+                    "Cannot write a streamed SSTable of table %s: %s"
+                            .formatted(table, e.getMessage()),
+                    e);
+        }
+    }
+
+    /// A `TRUNCATE` that this node has applied may still be on its way to the source, until it times out.
+    private void requireSameTruncations(Opened opened) throws TransferException {
+        long here = table.nanosSinceTruncation();
+        if (here < environment.timeouts().truncate().toNanos()
+                && opened.truncatedNanosAgo() - here > SAME_TRUNCATION_NANOS) {
+            throw new TransferException(
+                    Reason.TRANSIENT,
+                    "%s has not truncated table %s yet".formatted(sourceNode(), table));
+        }
+    }
+
+    /// The source's files may have columns that this node has not heard of.
+    private void awaitSchema(long epoch) throws TransferException {
+        if (environment.cluster().epoch() < epoch
+                && BlockingWaiter.failureOf(environment.cluster().reached(epoch, TIMEOUT_NANOS))
+                        != null) {
+            throw new TransferException(
+                    Reason.TRANSIENT, "This node has not reached metadata epoch " + epoch);
+        }
+    }
+
+    private void receiveFile(
+            long session, int file, IncomingSSTables incoming, SegmentProgress progress)
+            throws TransferException, IOException {
+        Call next = read(session, file, SSTableSlice.NO_POSITION);
+        for (boolean isFirst = true; next != null; isFirst = false) {
+            Message response = next.await();
+            Chunk chunk = Chunk.decode(response.payload());
+            progress.received(response.payloadBytes());
+            // The source reads the next chunk while this one is written.
+            next = chunk.next().length == 0 ? null : read(session, file, chunk.next());
+            if (isFirst) {
+                incoming.beginFile(chunk.schemaHeader());
+            }
+            incoming.append(chunk.blocks(), chunk.blocks().length);
+        }
+        incoming.endFile();
+    }
+
+    private Call read(long session, int file, byte[] position) throws TransferException {
+        transfer.requireWanted();
+        return new Call(Verb.STREAM_READ, new Read(session, file, position).encode());
+    }
+
+    /// Does not wait: if the request is lost, the session expires.
+    private void close(long session) throws TransferException {
+        var _ = new Call(Verb.STREAM_CLOSE, ByteBuffer.allocate(Long.BYTES).putLong(0, session));
+    }
+
+    /// Looked up for each request, because the source may restart at another address.
+    private ClusterNode sourceNode() throws TransferException {
+        ClusterNode node = environment.cluster().state().node(source);
+        if (node == null) {
+            throw new TransferException(Reason.TRANSIENT, "The cluster has no node " + source);
+        }
+        return node;
+    }
+
+    /// A request that has been sent.
+    private final class Call implements ResponseHandler {
+        private final BlockingWaiter waiter = new BlockingWaiter();
+        private final ClusterNode node = sourceNode();
+        private volatile @Nullable Message response;
+        private volatile @Nullable RequestFailure failure;
+
+        Call(Verb verb, ByteBuffer payload) throws TransferException {
+            transfers
+                    .messenger()
+                    .request(
+                            node.endpoint(),
+                            verb,
+                            MessagingVersion.V4,
+                            payload,
+                            TIMEOUT_NANOS,
+                            this);
+        }
+
+        @Override
+        public void onResponse(Endpoint from, Message message) {
+            response = message;
+            waiter.wake();
+        }
+
+        @Override
+        public void onFailure(Endpoint from, RequestFailure why) {
+            failure = why;
+            waiter.wake();
+        }
+
+        Message await() throws TransferException {
+            waiter.await(() -> response != null || failure != null);
+            Message message = response;
+            if (message != null) {
+                return message;
+            }
+            RequestFailure why = Objects.requireNonNull(failure);
+            throw new TransferException(
+                    reason(why),
+                    "Streaming table %s from %s failed: %s".formatted(table, node, why.text()));
+        }
+
+        private static Reason reason(RequestFailure why) {
+            if (why.reason() != RequestFailure.Reason.REMOTE) {
+                return Reason.TRANSIENT;
+            }
+            return switch (why.code()) {
+                case TransferMessages.NOT_NOW -> Reason.TRANSIENT;
+                case TransferMessages.CORRUPT -> Reason.CORRUPT;
+                default -> Reason.REJECTED;
+            };
+        }
+    }
+}

@@ -1,0 +1,329 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Chunk;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Opened;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Read;
+import io.helenus.engine.maintenance.streaming.TransferMessages.Selection;
+import io.helenus.engine.replication.request.BlockingWaiter;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.manifest.MissingRanges;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.file.ColdReadException;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.model.ByteWriter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/// The source's side of streaming: flushes, measures and pins SSTables, and serves their blocks. Any thread.
+final class SSTableSender {
+    /// A session pins files, so it ends when its receiver is down or has been silent for this long.
+    private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private static final long EXPIRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long EPOCH_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final int SESSIONS_MAX = 256;
+    private static final int REQUESTS_MAX = 64;
+
+    /// The request cannot be served at the moment.
+    private static final class NotNowException extends Exception {
+        private static final long serialVersionUID = 1;
+
+        NotNowException(String message) {
+            super(message);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Handler {
+        ByteBuffer handle(Endpoint from, ByteBuffer request) throws NotNowException, IOException;
+    }
+
+    /// The SSTables of one segment. Mutable fields are guarded by the sender.
+    private static final class Session {
+        final Endpoint receiver;
+        final TableStore table;
+        final List<SSTableSlice> slices;
+        int users = 1; // the map of sessions, and each running read
+        long usedNanos;
+        long bytesSent;
+
+        Session(Endpoint receiver, TableStore table, List<SSTableSlice> slices, long nowNanos) {
+            this.receiver = receiver;
+            this.table = table;
+            this.slices = slices;
+            usedNanos = nowNanos;
+        }
+    }
+
+    private final TransferEnvironment environment;
+    private final Predicate<Endpoint> isUp;
+    private final AtomicInteger requests = new AtomicInteger();
+    private final AtomicLong bytesSent = new AtomicLong();
+    private final Map<Long, Session> sessions =
+            new LinkedHashMap<>(); // guarded by this, as the rest
+    private long lastSession;
+    private boolean isExpiryPlanned;
+    private boolean isClosed;
+
+    SSTableSender(TransferEnvironment environment, Predicate<Endpoint> isUp) {
+        this.isUp = isUp;
+        this.environment = environment;
+        lastSession = environment.nanoTime().getAsLong(); // no id of an earlier process
+    }
+
+    void register(Messenger messenger) {
+        register(
+                messenger, Verb.STREAM_PREPARE, (_, request) -> prepare(Selection.decode(request)));
+        register(
+                messenger,
+                Verb.STREAM_OPEN,
+                (from, request) -> open(from, Selection.decode(request)));
+        register(messenger, Verb.STREAM_READ, (_, request) -> read(Read.decode(request)));
+        register(messenger, Verb.STREAM_CLOSE, (_, request) -> close(request.getLong()));
+    }
+
+    private void register(Messenger messenger, Verb verb, Handler handler) {
+        messenger.register(
+                verb,
+                (from, message) -> {
+                    if (requests.incrementAndGet() > REQUESTS_MAX) {
+                        requests.decrementAndGet();
+                        messenger.reject(from, message);
+                        return;
+                    }
+                    try {
+                        environment
+                                .workers()
+                                .execute(() -> serve(messenger, from, message, handler));
+                    } catch (RejectedExecutionException e) {
+                        requests.decrementAndGet();
+                        messenger.reject(from, message);
+                    }
+                });
+    }
+
+    private void serve(Messenger messenger, Endpoint from, Message message, Handler handler) {
+        try {
+            awaitEpoch(message.epoch());
+            messenger.respond(from, message, handler.handle(from, message.payload()));
+        } catch (NotNowException | ColdReadException e) {
+            messenger.fail(from, message, TransferMessages.NOT_NOW, String.valueOf(e.getMessage()));
+        } catch (CorruptSSTableException e) {
+            environment.storage().noteDamage(e);
+            messenger.fail(from, message, TransferMessages.CORRUPT, String.valueOf(e.getMessage()));
+        } catch (UncheckedIOException e) { // other replicas may be able to read the rows
+            messenger.fail(from, message, TransferMessages.CORRUPT, String.valueOf(e.getMessage()));
+        } catch (IOException | RuntimeException e) {
+            messenger.fail(from, message, TransferMessages.FAILED, e.toString());
+        } finally {
+            requests.decrementAndGet();
+        }
+    }
+
+    private void awaitEpoch(long epoch) throws NotNowException {
+        if (environment.cluster().epoch() < epoch
+                && BlockingWaiter.failureOf(environment.cluster().reached(epoch, EPOCH_NANOS))
+                        != null) {
+            throw new NotNowException("it has not reached metadata epoch " + epoch);
+        }
+    }
+
+    private TableStore table(Selection selection) throws NotNowException {
+        TableStore table = environment.storage().table(selection.table());
+        if (table == null) {
+            throw new NotNowException("it does not serve table " + selection.table());
+        }
+        return table;
+    }
+
+    /// Every write that this node has acknowledged so far is in an SSTable when this returns.
+    private ByteBuffer prepare(Selection selection) throws NotNowException, IOException {
+        TableStore table = table(selection);
+        Throwable failure = BlockingWaiter.failureOf(table.flush());
+        if (failure != null) {
+            throw new IOException(failure.getMessage(), failure);
+        }
+        return TransferMessages.encodeSizes(
+                SizedRange.split(SizedRange.measure(table, selection.ranges().ranges())));
+    }
+
+    private ByteBuffer open(Endpoint from, Selection selection) throws NotNowException {
+        TableStore table = table(selection);
+        long truncatedNanosAgo = table.nanosSinceTruncation();
+        if (table.isTruncating()) {
+            throw new NotNowException("it is truncating table " + table);
+        }
+        requireComplete(
+                table, selection); // before and after, as healing may start or end meanwhile
+        List<SSTableSlice> slices = new ArrayList<>();
+        for (SSTable file : SSTableSlice.pinAll(table)) {
+            SSTableSlice slice = new SSTableSlice(file, selection.ranges());
+            if (slice.ranges().isEmpty()) {
+                file.release();
+            } else {
+                slices.add(slice);
+            }
+        }
+        Session session = new Session(from, table, slices, environment.nanoTime().getAsLong());
+        try {
+            requireComplete(table, selection);
+            requireReplica(table, selection.ranges());
+            return new Opened(add(session), slices.size(), truncatedNanosAgo).encode();
+        } catch (NotNowException | RuntimeException e) {
+            leave(session);
+            throw e;
+        }
+    }
+
+    private static void requireComplete(TableStore table, Selection selection) {
+        MissingRanges missing = table.missingRanges();
+        if (missing != null && !selection.acceptsIncomplete()) {
+            selection
+                    .ranges()
+                    .ranges()
+                    .forEach(range -> missing.requirePresent(range.left() + 1, range.right()));
+        }
+    }
+
+    /// Cleanup may have removed the data of any other range.
+    private void requireReplica(TableStore table, RangeSet ranges) throws NotNowException {
+        ClusterState state = environment.cluster().state();
+        KeyspaceSchema keyspace = state.schema().keyspace(table.name().keyspace());
+        if (table.isClosed()
+                || keyspace == null
+                || !ranges.minus(
+                                new RangeSet(
+                                        OwnedRanges.of(
+                                                state, keyspace, environment.cluster().hostId())))
+                        .isEmpty()) {
+            throw new NotNowException("it is not a replica of the requested ranges of " + table);
+        }
+    }
+
+    private synchronized long add(Session session) throws NotNowException {
+        if (isClosed || sessions.size() >= SESSIONS_MAX) {
+            throw new NotNowException(
+                    isClosed
+                            ? "it is shutting down"
+                            : "it serves %d streaming sessions already".formatted(SESSIONS_MAX));
+        }
+        sessions.put(++lastSession, session);
+        planExpiry();
+        return lastSession;
+    }
+
+    private ByteBuffer read(Read request) throws NotNowException {
+        Session session = enter(request.session());
+        try {
+            SSTableSlice slice = session.slices.get(request.file());
+            ByteWriter out = Chunk.begin();
+            byte[] next = slice.read(request.position(), out);
+            boolean isFirst = request.position().length == 0;
+            byte[] header = isFirst ? slice.file().reader().schemaHeader() : new byte[0];
+            ByteBuffer chunk = Chunk.finish(out, header, next);
+            bytesSent.addAndGet(chunk.remaining());
+            synchronized (this) {
+                session.bytesSent += chunk.remaining();
+            }
+            return chunk;
+        } finally {
+            leave(session);
+        }
+    }
+
+    private synchronized Session enter(long id) throws NotNowException {
+        Session session = sessions.get(id);
+        if (session == null) {
+            throw new NotNowException("it has restarted, or the streaming session has expired");
+        }
+        session.users++;
+        session.usedNanos = environment.nanoTime().getAsLong();
+        return session;
+    }
+
+    private void leave(Session session) {
+        synchronized (this) {
+            if (--session.users > 0) {
+                return;
+            }
+        }
+        session.slices.forEach(slice -> slice.file().release());
+    }
+
+    private ByteBuffer close(long id) {
+        Session session;
+        synchronized (this) {
+            session = sessions.remove(id);
+        }
+        if (session != null) {
+            leave(session);
+        }
+        return ByteBuffer.allocate(0);
+    }
+
+    private synchronized void planExpiry() {
+        if (!isExpiryPlanned && !sessions.isEmpty()) {
+            isExpiryPlanned = true;
+            environment
+                    .timer()
+                    .after(
+                            EXPIRY_NANOS,
+                            () -> environment.workers().execute(Callbacks.logged(this::expire)));
+        }
+    }
+
+    private void expire() {
+        long now = environment.nanoTime().getAsLong();
+        List<Long> abandoned = new ArrayList<>();
+        synchronized (this) {
+            sessions.forEach((id, session) -> {
+                if (now - session.usedNanos >= IDLE_NANOS || !isUp.test(session.receiver)) {
+                    abandoned.add(id);
+                }
+            });
+            isExpiryPlanned = false;
+            planExpiry();
+        }
+        abandoned.forEach(this::close);
+    }
+
+    synchronized List<Transfers.Outgoing> outgoing() {
+        return sessions.values().stream()
+                .map(each ->
+                        new Transfers.Outgoing(
+                                each.receiver, each.table.toString(), each.bytesSent))
+                .toList();
+    }
+
+    long bytesSent() {
+        return bytesSent.get();
+    }
+
+    /// Ends all sessions and accepts no more.
+    void close() {
+        List<Long> all;
+        synchronized (this) {
+            isClosed = true;
+            all = List.copyOf(sessions.keySet());
+        }
+        all.forEach(this::close);
+    }
+}

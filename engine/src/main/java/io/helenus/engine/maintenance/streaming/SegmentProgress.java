@@ -1,0 +1,32 @@
+package io.helenus.engine.maintenance.streaming;
+
+/// Advances a [Transfer] by exactly the estimated size of a segment, however many bytes the segment takes. Closed
+/// without [#complete], it takes its progress back. One thread.
+final class SegmentProgress implements AutoCloseable {
+    private final Transfer transfer;
+    private final long estimate;
+    private long counted;
+    private boolean isComplete;
+
+    SegmentProgress(Transfer transfer, long estimate) {
+        this.transfer = transfer;
+        this.estimate = estimate;
+    }
+
+    /// May block for the throttle.
+    void received(long bytes) {
+        long step = Math.min(bytes, estimate - counted);
+        counted += step;
+        transfer.advance(step);
+        transfer.received(bytes);
+    }
+
+    void complete() {
+        isComplete = true;
+    }
+
+    @Override
+    public void close() {
+        transfer.advance(isComplete ? estimate - counted : -counted);
+    }
+}

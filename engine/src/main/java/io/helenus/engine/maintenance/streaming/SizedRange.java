@@ -1,0 +1,97 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.file.BlockExporter;
+import io.helenus.sstable.file.CorruptSSTableException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A token range that does not wrap, with an estimate of the bytes that a table's SSTables have in it.
+public record SizedRange(TokenRange range, long bytes) {
+    /// An interrupted transfer repeats one segment. Larger tables get larger segments, because each segment adds one
+    /// SSTable to the receiver for each SSTable of the source.
+    private static final long SEGMENT_BYTES_MIN = 32 << 20;
+
+    private static final int SEGMENTS = 16;
+
+    /// Measures ranges in the SSTables that a table has now. Reads their indexes, and a block of each range.
+    static List<SizedRange> measure(TableStore table, List<TokenRange> ranges) {
+        long[] bytes = new long[ranges.size()];
+        List<SSTable> pinned = SSTableSlice.pinAll(table);
+        try {
+            pinned.stream().filter(SSTable::isOpen).forEach(file -> add(file, ranges, bytes));
+        } finally {
+            pinned.forEach(SSTable::release);
+        }
+        List<SizedRange> sizes = new ArrayList<>();
+        for (int i = 0; i < bytes.length; i++) {
+            sizes.add(new SizedRange(ranges.get(i), bytes[i]));
+        }
+        return sizes;
+    }
+
+    private static void add(SSTable file, List<TokenRange> ranges, long[] bytes) {
+        try (BlockExporter index =
+                new BlockExporter(file.reader(), file.table().settings().sstable())) {
+            for (int i = 0; i < bytes.length; i++) {
+                TokenRange range = ranges.get(i);
+                // A block can span a range that its node has never replicated. For a cold
+                // SSTable, finding that out would take a GET for each range.
+                if (file.isCold() || new SSTableSlice(file, RangeSet.of(range)).hasData()) {
+                    bytes[i] += index.estimate(RangeSet.startKey(range), RangeSet.endKey(range));
+                }
+            }
+        } catch (CorruptSSTableException e) {
+            file.table().engine().noteDamage(e); // reading the ranges reports it to the receiver
+        }
+    }
+
+    /// Cuts ranges that exceed a segment into parts of equal width.
+    static List<SizedRange> split(List<SizedRange> sizes) {
+        long bytesMax = segmentBytes(sizes);
+        List<SizedRange> parts = new ArrayList<>();
+        for (SizedRange size : sizes) {
+            long left = size.range.left();
+            long count = Math.max(1, Math.ceilDiv(size.bytes, bytesMax));
+            long width = Long.divideUnsigned(size.range.right() - left, count);
+            long bytes = size.bytes;
+            for (long i = 1; i < count && width > 0; i++) {
+                parts.add(new SizedRange(new TokenRange(left, left + width), size.bytes / count));
+                left += width;
+                bytes -= size.bytes / count;
+            }
+            parts.add(new SizedRange(new TokenRange(left, size.range.right()), bytes));
+        }
+        return parts;
+    }
+
+    /// Groups ranges into segments, each of which is received and made durable as a whole.
+    public static List<List<SizedRange>> segments(List<SizedRange> sizes) {
+        long bytesMax = segmentBytes(sizes);
+        List<List<SizedRange>> segments = new ArrayList<>();
+        long bytes = 0;
+        for (SizedRange size : sizes) {
+            if (segments.isEmpty() || bytes >= bytesMax) {
+                segments.add(new ArrayList<>());
+                bytes = 0;
+            }
+            segments.getLast().add(size);
+            bytes += size.bytes;
+        }
+        return segments;
+    }
+
+    private static long segmentBytes(List<SizedRange> sizes) {
+        return Math.max(SEGMENT_BYTES_MIN, bytes(sizes) / SEGMENTS);
+    }
+
+    public static long bytes(List<SizedRange> sizes) {
+        return sizes.stream().mapToLong(SizedRange::bytes).sum();
+    }
+
+    public static RangeSet ranges(List<SizedRange> sizes) {
+        return new RangeSet(sizes.stream().map(SizedRange::range).toList());
+    }
+}

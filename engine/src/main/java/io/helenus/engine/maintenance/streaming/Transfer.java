@@ -1,0 +1,135 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.maintenance.streaming.TransferException.Reason;
+import io.helenus.engine.replication.request.BlockingWaiter;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/// The progress, throttling and cancellation of one operation that streams to this node. It is listed in `netstats`
+/// until it is closed. Any thread.
+public final class Transfer implements AutoCloseable {
+    private final Transfers transfers;
+    private final String operation;
+    private volatile boolean isCancelled;
+    private volatile @Nullable BlockingWaiter pausing;
+
+    // Guarded by this.
+    private long bytesDone;
+    private long bytesTotal;
+    private long bytesReceived;
+    private long partitions;
+    private int tablesLeft;
+    private String obstacle = "";
+    private long startNanos; // of the current attempt, as the next
+    private long bytesAtStart;
+
+    Transfer(Transfers transfers, String operation) {
+        this.transfers = transfers;
+        this.operation = operation;
+    }
+
+    /// Starts an attempt, and with it a new estimate of the remaining time.
+    ///
+    /// @param done bytes that earlier attempts have completed
+    public synchronized void begin(long done, long left) {
+        bytesDone = done;
+        bytesAtStart = done;
+        bytesTotal = done + left;
+        startNanos = transfers.environment().nanoTime().getAsLong();
+    }
+
+    /// Counts bytes from the network, and blocks for as long as the throttle demands.
+    void received(long bytes) {
+        synchronized (this) {
+            bytesReceived += bytes;
+            obstacle = "";
+        }
+        transfers.received(bytes);
+    }
+
+    synchronized void advance(long bytes) {
+        bytesDone += bytes;
+    }
+
+    synchronized void wrote(long partitionCount) {
+        partitions += partitionCount;
+    }
+
+    /// How many partitions were written; one that is in several SSTables counts as often.
+    public synchronized long partitions() {
+        return partitions;
+    }
+
+    public synchronized void setTablesLeft(int tables) {
+        tablesLeft = tables;
+    }
+
+    /// @return whether it differs from the last one
+    public synchronized boolean setObstacle(String why) {
+        boolean isNew = !why.equals(obstacle);
+        obstacle = why;
+        return isNew;
+    }
+
+    public synchronized TransferProgress progress() {
+        long elapsed = transfers.environment().nanoTime().getAsLong() - startNanos;
+        long secondsLeft = -1;
+        if (bytesDone > bytesAtStart && obstacle.isEmpty()) {
+            double nanosPerByte = (double) elapsed / (bytesDone - bytesAtStart);
+            double nanosLeft = nanosPerByte * (bytesTotal - bytesDone);
+            secondsLeft = (long) Math.ceil(nanosLeft / TimeUnit.SECONDS.toNanos(1));
+        }
+        return new TransferProgress(
+                operation, bytesDone, bytesTotal, bytesReceived, secondsLeft, tablesLeft, obstacle);
+    }
+
+    /// Blocks for some time. One thread at a time.
+    public void pause(long nanos) throws TransferException {
+        BlockingWaiter waiter = new BlockingWaiter();
+        AtomicBoolean isOver = new AtomicBoolean();
+        pausing = waiter;
+        requireWanted();
+        transfers
+                .environment()
+                .timer()
+                .after(
+                        nanos,
+                        () -> {
+                            isOver.set(true);
+                            waiter.wake();
+                        });
+        waiter.await(() -> isOver.get() || isCancelled);
+        requireWanted();
+    }
+
+    /// Stops the operation at its next chunk.
+    public void cancel() {
+        isCancelled = true;
+        BlockingWaiter waiter = pausing;
+        if (waiter != null) {
+            waiter.wake();
+        }
+    }
+
+    boolean isCancelled() {
+        return isCancelled;
+    }
+
+    public void requireWanted() throws TransferException {
+        if (isCancelled) {
+            throw new TransferException(Reason.CANCELLED, operation + " was cancelled");
+        }
+    }
+
+    @Override
+    public void close() {
+        cancel();
+        transfers.closed(this);
+    }
+
+    @Override
+    public String toString() {
+        return operation;
+    }
+}

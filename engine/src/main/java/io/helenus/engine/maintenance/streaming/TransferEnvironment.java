@@ -1,0 +1,25 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.background.BackgroundTasks;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/// What streaming needs from its node.
+///
+/// @param workers run each task on a thread of its own, which may block on the disk and on other nodes
+/// @param bytesPerSecond that this node receives at most; 0 for no limit
+/// @param reservedBytes of free disk space that streaming must leave: `min_free_space_per_drive`
+public record TransferEnvironment(
+        ClusterMetadata cluster,
+        StorageEngine storage,
+        Executor workers,
+        Timer timer,
+        LongSupplier nanoTime,
+        RequestTimeouts timeouts,
+        long bytesPerSecond,
+        long reservedBytes,
+        BackgroundTasks tasks) {}

@@ -1,0 +1,40 @@
+package io.helenus.engine.maintenance.streaming;
+
+/// Streaming has failed. The message says what failed, and what to do.
+public final class TransferException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    /// What a retry can be expected to achieve, from the least serious to the most.
+    public enum Reason {
+        /// A node is down or busy, or the table was truncated. A retry succeeds sooner or later.
+        TRANSIENT,
+        /// This node or a source reports an error, such as a full disk. This may need an operator.
+        REJECTED,
+        /// The source has a corrupt or discarded SSTable in the ranges.
+        CORRUPT,
+        /// Streaming cannot continue without an operator.
+        BLOCKED,
+        /// The transfer was cancelled, or the node is shutting down.
+        CANCELLED
+    }
+
+    private final Reason reason;
+
+    public TransferException(Reason reason, String message) {
+        super(message);
+        this.reason = reason;
+    }
+
+    public TransferException(Reason reason, String message, Throwable cause) {
+        super(message, cause);
+        this.reason = reason;
+    }
+
+    public Reason reason() {
+        return reason;
+    }
+
+    public boolean isCancelled() {
+        return reason == Reason.CANCELLED;
+    }
+}

@@ -1,0 +1,171 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/// The payloads of the streaming verbs; the package documentation has their formats. Decoding a malformed payload throws
+/// an [IllegalArgumentException] or a [java.nio.BufferUnderflowException].
+final class TransferMessages {
+    /// Failure code: the source cannot serve the request at the moment.
+    static final int NOT_NOW = 256;
+
+    /// Failure code: the source has a corrupt or discarded SSTable in the ranges.
+    static final int CORRUPT = 257;
+
+    /// Failure code: any other error.
+    static final int FAILED = 258;
+
+    private static final int RANGE_BYTES = 2 * Long.BYTES;
+
+    private TransferMessages() {}
+
+    /// The request of `STREAM_PREPARE` and `STREAM_OPEN`.
+    ///
+    /// @param acceptsIncomplete whether the source is to serve ranges of which it has discarded an SSTable
+    record Selection(UUID table, RangeSet ranges, boolean acceptsIncomplete) {
+        ByteBuffer encode() {
+            ByteWriter out = new ByteWriter();
+            out.writeLong(table.getMostSignificantBits())
+                    .writeLong(table.getLeastSignificantBits());
+            out.writeByte(acceptsIncomplete ? 1 : 0).writeInt(ranges.ranges().size());
+            ranges.ranges().forEach(range -> out.writeLong(range.left()).writeLong(range.right()));
+            return wrap(out);
+        }
+
+        static Selection decode(ByteBuffer in) {
+            UUID table = new UUID(in.getLong(), in.getLong());
+            boolean acceptsIncomplete = in.get() != 0;
+            List<TokenRange> ranges = new ArrayList<>();
+            for (int i = count(in, RANGE_BYTES); i > 0; i--) {
+                ranges.add(new TokenRange(in.getLong(), in.getLong()));
+            }
+            return new Selection(table, new RangeSet(ranges), acceptsIncomplete);
+        }
+    }
+
+    static ByteBuffer encodeSizes(List<SizedRange> sizes) {
+        ByteWriter out = new ByteWriter().writeInt(sizes.size());
+        for (SizedRange size : sizes) {
+            out.writeLong(size.range().left()).writeLong(size.range().right());
+            out.writeLong(size.bytes());
+        }
+        return wrap(out);
+    }
+
+    static List<SizedRange> decodeSizes(ByteBuffer in) {
+        List<SizedRange> sizes = new ArrayList<>();
+        for (int i = count(in, RANGE_BYTES + Long.BYTES); i > 0; i--) {
+            sizes.add(new SizedRange(new TokenRange(in.getLong(), in.getLong()), in.getLong()));
+        }
+        return sizes;
+    }
+
+    /// The response to `STREAM_OPEN`.
+    ///
+    /// @param truncatedNanosAgo [Long#MAX_VALUE] if the source's process has not truncated the table
+    record Opened(long session, int files, long truncatedNanosAgo) {
+        ByteBuffer encode() {
+            return wrap(
+                    new ByteWriter()
+                            .writeLong(session)
+                            .writeInt(files)
+                            .writeLong(truncatedNanosAgo));
+        }
+
+        static Opened decode(ByteBuffer in) {
+            return new Opened(in.getLong(), in.getInt(), in.getLong());
+        }
+    }
+
+    /// The request of `STREAM_READ`.
+    ///
+    /// @param position empty for the start of the file
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Read(long session, int file, byte[] position) {
+        ByteBuffer encode() {
+            return wrap(writeBytes(new ByteWriter().writeLong(session).writeInt(file), position));
+        }
+
+        static Read decode(ByteBuffer in) {
+            return new Read(in.getLong(), in.getInt(), readBytes(in));
+        }
+    }
+
+    /// The response to `STREAM_READ`.
+    ///
+    /// @param schemaHeader of the file in its first chunk, else empty
+    /// @param next the position of the next chunk; empty after the last one
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Chunk(byte[] blocks, byte[] schemaHeader, byte[] next) {
+        /// Starts a chunk, to which the caller appends the blocks.
+        static ByteWriter begin() {
+            return new ByteWriter().writeInt(0);
+        }
+
+        static ByteBuffer finish(ByteWriter begun, byte[] schemaHeader, byte[] next) {
+            begun.setInt(0, begun.length() - Integer.BYTES);
+            return wrap(writeBytes(writeBytes(begun, schemaHeader), next));
+        }
+
+        static Chunk decode(ByteBuffer in) {
+            return new Chunk(readBytes(in), readBytes(in), readBytes(in));
+        }
+    }
+
+    static ByteBuffer encodeProgress(List<TransferProgress> all) {
+        ByteWriter out = new ByteWriter().writeInt(all.size());
+        for (TransferProgress each : all) {
+            writeBytes(out, each.operation().getBytes(StandardCharsets.UTF_8));
+            out.writeLong(each.bytesDone()).writeLong(each.bytesTotal());
+            out.writeLong(each.bytesReceived()).writeLong(each.secondsLeft());
+            out.writeInt(each.tablesLeft());
+            writeBytes(out, each.obstacle().getBytes(StandardCharsets.UTF_8));
+        }
+        return wrap(out);
+    }
+
+    static List<TransferProgress> decodeProgress(ByteBuffer in) {
+        List<TransferProgress> all = new ArrayList<>();
+        for (int i = count(in, Integer.BYTES); i > 0; i--) {
+            all.add(
+                    new TransferProgress(
+                            new String(readBytes(in), StandardCharsets.UTF_8),
+                            in.getLong(),
+                            in.getLong(),
+                            in.getLong(),
+                            in.getLong(),
+                            in.getInt(),
+                            new String(readBytes(in), StandardCharsets.UTF_8)));
+        }
+        return all;
+    }
+
+    private static int count(ByteBuffer in, int itemBytes) {
+        int count = in.getInt();
+        if (count < 0 || count > in.remaining() / itemBytes) {
+            throw new IllegalArgumentException(
+                    "Malformed streaming message: a count of %d, but %d bytes remain"
+                            .formatted(count, in.remaining()));
+        }
+        return count;
+    }
+
+    private static byte[] readBytes(ByteBuffer in) {
+        byte[] bytes = new byte[count(in, 1)];
+        in.get(bytes);
+        return bytes;
+    }
+
+    private static ByteWriter writeBytes(ByteWriter out, byte[] bytes) {
+        return out.writeInt(bytes.length).writeBytes(bytes);
+    }
+
+    private static ByteBuffer wrap(ByteWriter out) {
+        return ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+}

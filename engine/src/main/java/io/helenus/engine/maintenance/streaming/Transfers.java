@@ -1,0 +1,246 @@
+package io.helenus.engine.maintenance.streaming;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.maintenance.streaming.TransferException.Reason;
+import io.helenus.engine.replication.sync.ReplicaSync;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.throttle.Throttle;
+import io.helenus.gossip.Endpoint;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The entry point to a node's streaming: starts transfers to this node, serves those of other nodes, and reports the
+/// progress of both. Any thread.
+public final class Transfers implements AutoCloseable {
+    private static final long STATUS_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final double MIB = 1 << 20;
+
+    /// A segment that this node is sending.
+    public record Outgoing(Endpoint receiver, String table, long bytesSent) {}
+
+    private final TransferEnvironment environment;
+    private final ReplicaSync sync;
+    private final Throttle throttle;
+    private final SSTableSender sender;
+    private final List<Transfer> running = new CopyOnWriteArrayList<>();
+    private final AtomicLong bytesReceived = new AtomicLong();
+    private volatile @Nullable Messenger messenger;
+    private volatile Predicate<Endpoint> isUp = _ -> false;
+    private volatile @Nullable RowPuller puller;
+    private volatile boolean isClosed;
+
+    public Transfers(TransferEnvironment environment, ReplicaSync sync) {
+        this.environment = environment;
+        this.sync = sync;
+        throttle =
+                new Throttle(
+                        environment.bytesPerSecond(),
+                        environment.nanoTime(),
+                        environment.timer()::sleep);
+        sender = new SSTableSender(environment, this::isUp);
+    }
+
+    /// Registers the streaming verbs.
+    ///
+    /// @param up whether another node can be reached
+    public void connect(Messenger messages, Predicate<Endpoint> up) {
+        isUp = up;
+        sender.register(messages);
+        messages.register(
+                Verb.STREAM_STATUS,
+                (from, message) ->
+                        messages.respond(
+                                from, message, TransferMessages.encodeProgress(progress())));
+        messenger = messages;
+    }
+
+    /// Without this, ranges are compared by digests of whole pages.
+    public void compareWith(RowPuller merkleTrees) {
+        puller = merkleTrees;
+    }
+
+    @Nullable RowPuller puller() {
+        return puller;
+    }
+
+    /// Starts an operation that fetches token ranges.
+    ///
+    /// @param operation its name for operators, such as `Rebuild`
+    public RangeFetch open(String operation) {
+        return new RangeFetch(this, track(operation));
+    }
+
+    /// Lists an operation that uses an [SSTableReceiver] directly.
+    public Transfer track(String operation) {
+        Transfer transfer = new Transfer(this, operation);
+        running.add(transfer);
+        if (isClosed) {
+            transfer.cancel();
+        }
+        return transfer;
+    }
+
+    void closed(Transfer transfer) {
+        running.remove(transfer);
+    }
+
+    public TransferEnvironment environment() {
+        return environment;
+    }
+
+    public ReplicaSync sync() {
+        return sync;
+    }
+
+    /// The limit on the bytes that this node receives.
+    public Throttle throttle() {
+        return throttle;
+    }
+
+    /// @throws IllegalStateException before [#connect]
+    public Messenger messenger() {
+        Messenger present = messenger;
+        if (present == null) {
+            throw new IllegalStateException("Internode messaging has not started on this node yet");
+        }
+        return present;
+    }
+
+    /// Whether another node can be reached.
+    public boolean isUp(Endpoint endpoint) {
+        return isUp.test(endpoint);
+    }
+
+    /// Whether a node is known to serve and fetch SSTables; an older one streams rows.
+    public boolean streamsFiles(UUID hostId) {
+        ClusterNode node = environment.cluster().state().node(hostId);
+        Messenger present = messenger;
+        return hostId.equals(environment.cluster().hostId())
+                || node != null
+                        && present != null
+                        && present.versionOf(node.endpoint()) >= MessagingVersion.V4;
+    }
+
+    /// @throws TransferException if writing so many bytes would leave less than the reserved free space
+    public void requireDiskSpace(TableStore table, long bytes) throws TransferException {
+        long free;
+        try {
+            free = table.usableBytes();
+        } catch (IOException e) {
+            throw new TransferException(
+                    Reason.REJECTED, "Cannot determine the free space in " + table.directory(), e);
+        }
+        if (bytes > 0 && free - environment.reservedBytes() < bytes) {
+            throw new TransferException(
+                    Reason.REJECTED,
+                    String.format(
+                            Locale.ROOT,
+                            "Not enough disk space for streaming: %.1f MiB are needed, but %s has %.1f MiB free, of which"
+                                    + " min_free_space_per_drive reserves %.1f MiB. Free disk space on that node",
+                            bytes / MIB,
+                            environment.storage().options().dataDirectory(),
+                            free / MIB,
+                            environment.reservedBytes() / MIB));
+        }
+    }
+
+    void received(long bytes) {
+        bytesReceived.addAndGet(bytes);
+        throttle.passed(bytes);
+    }
+
+    /// Since the node started: SSTable blocks, rows and digests.
+    public long bytesReceived() {
+        return bytesReceived.get();
+    }
+
+    /// Since the node started: SSTable blocks.
+    public long bytesSent() {
+        return sender.bytesSent();
+    }
+
+    public List<Outgoing> outgoing() {
+        return sender.outgoing();
+    }
+
+    /// The operations that stream to this node.
+    public List<TransferProgress> progress() {
+        return running.stream().map(Transfer::progress).toList();
+    }
+
+    /// The operations that stream to any node, by host id. Nodes that do not respond within a second are left out.
+    public CompletionStage<Map<UUID, List<TransferProgress>>> progressOfCluster() {
+        Map<UUID, List<TransferProgress>> all = new ConcurrentSkipListMap<>();
+        UUID self = environment.cluster().hostId();
+        all.put(self, progress());
+        CompletableFuture<Map<UUID, List<TransferProgress>>> result = new CompletableFuture<>();
+        AtomicInteger open = new AtomicInteger(1);
+        Runnable ended =
+                () -> {
+                    if (open.decrementAndGet() == 0) {
+                        boolean _ = result.complete(all);
+                    }
+                };
+        for (ClusterNode node : environment.cluster().state().nodes().values()) {
+            if (!node.hostId().equals(self)
+                    && isUp(node.endpoint())
+                    && streamsFiles(node.hostId())) {
+                open.incrementAndGet();
+                messenger()
+                        .request(
+                                node.endpoint(),
+                                Verb.STREAM_STATUS,
+                                MessagingVersion.V4,
+                                ByteBuffer.allocate(0),
+                                STATUS_NANOS,
+                                new StatusHandler(node.hostId(), all, ended));
+            }
+        }
+        ended.run();
+        return result;
+    }
+
+    private record StatusHandler(UUID hostId, Map<UUID, List<TransferProgress>> all, Runnable ended)
+            implements ResponseHandler {
+        @Override
+        public void onResponse(Endpoint from, Message response) {
+            try {
+                all.put(hostId, TransferMessages.decodeProgress(response.payload()));
+            } finally {
+                ended.run();
+            }
+        }
+
+        @Override
+        public void onFailure(Endpoint from, RequestFailure failure) {
+            ended.run();
+        }
+    }
+
+    /// Cancels all transfers to this node, and releases the SSTables that others are fetching.
+    @Override
+    public void close() {
+        isClosed = true;
+        running.forEach(Transfer::cancel);
+        sender.close();
+    }
+}

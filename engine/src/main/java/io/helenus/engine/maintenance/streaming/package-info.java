@@ -1,0 +1,73 @@
+/// Streaming between nodes: a node fetches token ranges as blocks of its sources' SSTables. [io.helenus.engine.maintenance.topology]
+/// decides which ranges move, and [io.helenus.engine.maintenance.healing] refetches damaged ones. Bulk loading is in
+/// [io.helenus.engine.server.bulkload].
+///
+/// | class | job |
+/// |---|---|
+/// | `Transfers` | the entry point: starts transfers, registers the verbs, reports progress |
+/// | `RangeFetch` | fetches ranges of keyspaces with their Paxos state, and retries |
+/// | `FileSources`, `ParallelFetches` | choose the source of each range's SSTables, and run four sources at a time |
+/// | `TableFetch` | one table from one source: decides between files and rows for each segment |
+/// | `SSTableReceiver`, `SSTableSender` | the two sides of the protocol; `TransferMessages` has its payloads |
+/// | `SSTableSlice`, `IncomingSSTables` | read blocks of an SSTable, and build and publish SSTables from them |
+/// | `Transfer`, `SegmentProgress`, `TransferProgress` | progress, throttling and cancellation |
+/// | `RangeSet`, `SizedRange` | sets of tokens; range sizes and segments |
+/// | `QuorumOverlap` | whether some sources have every write of a quorum |
+///
+/// # A fetch
+///
+/// The receiver must already get all new writes of the ranges, as a natural or pending replica.
+///
+/// 1. It copies the Paxos state as rows ([io.helenus.engine.replication.sync.ReplicaSync]), and the clocks and holds of change
+///    feeds ([io.helenus.engine.replication.changefeed.horizon]). It stops purging tombstones.
+/// 2. Each source flushes and reports the size of each range. The receiver checks its free disk space.
+/// 3. The ranges are grouped into *segments* of 32 MiB or a sixteenth of the source's total. For each segment the source
+///    pins its SSTables, and the receiver pulls their blocks in chunks of 256 KiB. Each source SSTable becomes one new
+///    SSTable, so time windows stay apart. One manifest edit adds all files of the segment.
+/// 4. If a range has further sources, the receiver compares it with them and writes the rows that it lacks: by Merkle
+///    trees (`RowPuller`), or by digests of pages if that fails.
+///
+/// Blocks stay compressed, and only those at the edges of a range are rebuilt. The receiver builds block index, Bloom
+/// filter and secondary index parts itself: a part is ordered by term, so a token range of it cannot be cut out.
+///
+/// A segment is compared row by row instead of being sent as files if:
+///
+/// | case | reason |
+/// |---|---|
+/// | the receiver's SSTables have at least half of the source's bytes in a range | this resumes a transfer after a restart, without stored state |
+/// | the table has materialized views | the write path computes the view updates; the views themselves come as files |
+/// | the source has a corrupt or discarded SSTable | the comparison reads the affected rows from other replicas |
+/// | the source cannot flush, as with a full disk | its SSTables lack the latest writes |
+/// | the source's internode version is below 4 | it cannot send files |
+///
+/// # Truncation and schema changes
+///
+/// A segment is dropped and fetched again if the receiver has truncated the table since before the source pinned its
+/// files. Below feature level 6, a receiver that has just truncated the table waits until the source has too, or until the `TRUNCATE` has timed
+/// out. Each side catches up with the other's metadata epoch first, and a received file keeps the schema header of its
+/// source. A dropped table is skipped.
+///
+/// # Messages
+///
+/// All are requests of internode version 4. Integers are big-endian; `bytes` is an i32 length and that many bytes; a list
+/// starts with an i32 count; a range is two i64 tokens.
+///
+/// | verb | request | response |
+/// |---|---|---|
+/// | `STREAM_PREPARE` | u128 table id · u8 1 to accept incomplete data · list of ranges | list of (range · i64 bytes) |
+/// | `STREAM_OPEN` | the same | i64 session · i32 files · i64 nanoseconds since the table was truncated |
+/// | `STREAM_READ` | i64 session · i32 file · `bytes` position, empty at first | `bytes` blocks ([io.helenus.sstable.file.BlockExporter]) · `bytes` schema header, in the first chunk · `bytes` next position, empty at the end |
+/// | `STREAM_CLOSE` | i64 session | empty |
+/// | `STREAM_STATUS` | empty | list of (`bytes` operation · i64 bytes done, total and received · i64 seconds left · i32 tables left · `bytes` obstacle) |
+///
+/// Failure codes: 256 retry later, 257 corrupt or discarded SSTable, 258 any other error. A session ends by itself when its
+/// receiver is down or has been silent for 10 minutes.
+///
+/// # Threads
+///
+/// Both sides block, on the workers of the `TransferEnvironment`: platform threads in a node, so that disk I/O does not
+/// occupy the carriers of client requests. Progress may be read on any thread.
+@NullMarked
+package io.helenus.engine.maintenance.streaming;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,291 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.compaction.OwnedTokens;
+import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.maintenance.streaming.SSTableSlice;
+import io.helenus.engine.maintenance.streaming.TransferEnvironment;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs cleanup after this node has lost token ranges, so that stale rows neither occupy the disk nor reappear when a
+/// range comes back. [StaleRanges] carries the obligation over a restart. If a range comes back first, [#dropStaleRows]
+/// removes its rows before it is streamed. Any thread.
+///
+/// A range is lost only when its new replicas have it durably and serve its reads. Cleanup keeps pending ranges, and
+/// [TableOwnership] stops it when ranges move again. A node that has left the cluster keeps all its data. So does a
+/// keyspace without replicas, such as one with replication factor 0: its former replicas have the only copies.
+final class AutomaticCleanup {
+    private static final Logger LOG = LoggerFactory.getLogger(AutomaticCleanup.class);
+
+    /// Lets late writes to the lost ranges arrive, and saves a pass if the next topology change follows at once.
+    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final TransferEnvironment environment;
+    private final Compactions compactions;
+    private final UUID self;
+    private final BackgroundTask task;
+    private final StaleRanges stale; // guarded by this, as the rest
+    private final Set<String> dropping = new HashSet<>(); // keyspaces; never iterated
+    private long layout; // counts changes; an attempt for an earlier one ends
+
+    private AutomaticCleanup(
+            TransferEnvironment environment, Compactions compactions, MetadataFiles files) {
+        this.environment = environment;
+        this.compactions = compactions;
+        self = environment.cluster().hostId();
+        stale = new StaleRanges(files);
+        BackgroundTasks tasks = environment.tasks();
+        task =
+                tasks.define(
+                                "auto_cleanup",
+                                "Removing the rows of token ranges that this node has lost")
+                        .runOn(environment.workers())
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::run);
+    }
+
+    /// Resumes a cleanup that the last process has not finished.
+    static AutomaticCleanup start(
+            TransferEnvironment environment, Compactions compactions, MetadataFiles files) {
+        AutomaticCleanup cleanup = new AutomaticCleanup(environment, compactions, files);
+        cleanup.schedule();
+        return cleanup;
+    }
+
+    /// To be called with each change of the cluster metadata. May fsync.
+    synchronized void changed(ClusterState before, ClusterState after) {
+        if (TableOwnership.isSameLayout(before, after)) {
+            return;
+        }
+        layout++;
+        try {
+            Map<String, RangeSet> lost = lostRanges(before, after);
+            if (!lost.isEmpty()) {
+                stale.add(lost);
+            }
+            stale.retain((keyspace, ranges) -> notServed(after, keyspace, ranges));
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot record the token ranges that this node has lost; run nodetool cleanup if it restarts before its cleanup",
+                    e);
+        }
+        schedule();
+    }
+
+    private Map<String, RangeSet> lostRanges(ClusterState before, ClusterState after) {
+        Map<String, RangeSet> lost = new TreeMap<>();
+        for (KeyspaceSchema keyspace : after.schema().keyspaces().values()) {
+            KeyspaceSchema old = before.schema().keyspace(keyspace.name());
+            if (old != null
+                    && !SchemaNames.isSystem(keyspace.name())
+                    && !keyspace.tables().isEmpty()) {
+                lost.put(keyspace.name(), owned(before, old).minus(owned(after, keyspace)));
+            }
+        }
+        lost.values().removeIf(RangeSet::isEmpty);
+        return lost;
+    }
+
+    /// A range can come back without streaming, as after `assassinate`. Its rows are in use then, and stay.
+    private RangeSet notServed(ClusterState state, String name, RangeSet ranges) {
+        KeyspaceSchema keyspace = state.schema().keyspace(name);
+        return keyspace == null
+                ? RangeSet.EMPTY
+                : ranges.minus(new RangeSet(OwnedRanges.natural(state, keyspace, self)));
+    }
+
+    /// The stale ranges of which this node is a pending replica again.
+    synchronized RangeSet regained(ClusterState state, String name) {
+        KeyspaceSchema keyspace = state.schema().keyspace(name);
+        return keyspace == null || stale.of(name).isEmpty()
+                ? RangeSet.EMPTY
+                : notServed(state, name, stale.of(name).intersect(owned(state, keyspace)));
+    }
+
+    /// Removes the rows of regained ranges that are about to be streamed: the other replicas may have purged the
+    /// tombstones that shadow them. Blocks.
+    ///
+    /// This also removes what the node has received as a pending replica. The sources have those writes once they have
+    /// ended, so the ranges stay stale, and streaming waits, for that long.
+    ///
+    /// @throws IllegalStateException if it has to be tried again
+    void dropStaleRows(List<RangeFetch.Part> parts) {
+        Map<String, RangeSet> streamed = new TreeMap<>();
+        for (RangeFetch.Part part : parts) {
+            if (part.isPending() && !part.from().isEmpty()) {
+                streamed.merge(part.keyspace().name(), new RangeSet(part.ranges()), RangeSet::plus);
+            }
+        }
+        streamed.forEach(this::dropStaleRows);
+    }
+
+    private void dropStaleRows(String name, RangeSet streamed) {
+        ClusterState state;
+        RangeSet ranges;
+        long begun;
+        synchronized (this) {
+            state = environment.cluster().state();
+            ranges = regained(state, name).intersect(streamed);
+            begun = layout;
+            if (ranges.isEmpty()) {
+                return;
+            }
+            if (!dropping.add(name)) {
+                throw new IllegalStateException(
+                        "the stale rows of keyspace %s are being removed".formatted(name));
+            }
+        }
+        try {
+            OwnedTokens kept =
+                    _ ->
+                            notServed(environment.cluster().state(), name, ranges)
+                                    .complement()
+                                    .ranges()
+                                    .stream()
+                                    .map(TableOwnership::range)
+                                    .toList();
+            KeyspaceSchema keyspace = Objects.requireNonNull(state.schema().keyspace(name));
+            boolean _ = cleanUp(keyspace, ranges, begun, table -> compactions.cleanup(table, kept));
+            TopologyChangeDriver.awaitWrites(state, environment.timer(), environment.timeouts());
+            synchronized (this) {
+                if (!isCurrent(begun)) {
+                    throw new IOException("token ranges have moved again");
+                }
+                stale.retain((each, all) -> each.equals(name) ? all.minus(ranges) : all);
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException(
+                    "cannot remove the stale rows of keyspace %s: %s"
+                            .formatted(name, e.getMessage()),
+                    e);
+        } finally {
+            synchronized (this) {
+                dropping.remove(name);
+            }
+        }
+    }
+
+    private RangeSet owned(ClusterState state, KeyspaceSchema keyspace) {
+        return new RangeSet(OwnedRanges.of(state, keyspace, self));
+    }
+
+    private synchronized void schedule() {
+        if (!stale.isEmpty()) {
+            task.runAfter(QUIET_NANOS);
+        }
+    }
+
+    private synchronized boolean isCurrent(long scheduled) {
+        return !stale.isEmpty() && layout == scheduled;
+    }
+
+    private Next run() {
+        long scheduled;
+        synchronized (this) {
+            if (task.isScheduled()) {
+                return Next.IDLE; // ranges have moved again, and a new quiet period has begun
+            }
+            scheduled = layout;
+        }
+        ClusterState state = environment.cluster().current();
+        ClusterNode node = state == null ? null : state.node(self);
+        if (state == null || node == null || !state.ringChanges().isEmpty()) {
+            return Next.IDLE; // the end of that change schedules it again
+        }
+        try {
+            for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+                if (!SchemaNames.isSystem(keyspace.name())
+                        && OperationChecks.hasReplicas(state.ring(), keyspace.replication())
+                        && !cleanUp(
+                                keyspace,
+                                owned(state, keyspace).complement(),
+                                scheduled,
+                                compactions::cleanup)) {
+                    return Next.IDLE;
+                }
+            }
+            finish(state, scheduled);
+        } catch (IOException | RuntimeException e) {
+            if (isCurrent(scheduled)) {
+                LOG.warn(
+                        "Automatic cleanup is incomplete: {}; retrying in a minute",
+                        e.getMessage());
+                return Next.failed(String.valueOf(e.getMessage()));
+            }
+        }
+        return Next.IDLE;
+    }
+
+    /// @return false if ranges have moved meanwhile
+    private boolean cleanUp(
+            KeyspaceSchema keyspace,
+            RangeSet foreign,
+            long scheduled,
+            Function<TableStore, CompletableFuture<Compactions.Outcome>> cleanup)
+            throws IOException {
+        for (TableSchema schema : keyspace.storedTables()) {
+            TableStore table = environment.storage().table(schema.id());
+            if (table == null || foreign.isEmpty() || !isCurrent(scheduled)) {
+                continue;
+            }
+            var _ = TopologyChangeDriver.await(table.flush());
+            if (hasDataIn(table, foreign) && isCurrent(scheduled)) {
+                Compactions.Outcome outcome = TopologyChangeDriver.await(cleanup.apply(table));
+                if (outcome.stopped() > 0) {
+                    throw new IOException("the cleanup of table %s was stopped".formatted(table));
+                }
+                LOG.info(
+                        "Table {}: cleanup has removed the rows of token ranges that this node has lost, {} bytes",
+                        table,
+                        Math.max(0, outcome.bytesIn() - outcome.bytesOut()));
+            }
+        }
+        return isCurrent(scheduled);
+    }
+
+    /// Cleanup rewrites nearly every file, so it is skipped where it would remove nothing.
+    private static boolean hasDataIn(TableStore table, RangeSet ranges) {
+        List<SSTable> pinned = SSTableSlice.pinAll(table);
+        try {
+            return pinned.stream()
+                    .anyMatch(file -> file.isDamaged() || new SSTableSlice(file, ranges).hasData());
+        } finally {
+            pinned.forEach(SSTable::release);
+        }
+    }
+
+    private synchronized void finish(ClusterState state, long scheduled) throws IOException {
+        if (isCurrent(scheduled)) {
+            stale.retain((keyspace, _) -> regained(state, keyspace));
+        }
+    }
+}

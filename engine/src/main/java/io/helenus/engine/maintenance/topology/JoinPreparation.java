@@ -1,0 +1,184 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlans;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.NodeLookup;
+import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.PlaceholderAddress;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.gossip.Endpoint;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// What a new node does before it registers: it frees its address, and finds the node that it is to replace.
+/// Blocks the starting thread.
+///
+/// Peers count an address as down while it is registered to another host id. The address is therefore freed in an
+/// entry of its own, so that the node is up for all by the time that writes wait for it.
+public final class JoinPreparation {
+    private static final Logger LOG = LoggerFactory.getLogger(JoinPreparation.class);
+
+    /// Gossip rounds after which all other nodes know of a new one, and it knows of them.
+    private static final int HEARD_ROUNDS = 4;
+
+    /// Gossip rounds for which a node that the seed sees up may take to show that it is.
+    private static final int SUSPECT_ROUNDS = 30;
+
+    /// The new node's view of gossip.
+    public interface Gossip {
+        /// Blocks for one gossip interval.
+        void awaitRound() throws IOException;
+
+        boolean isUp(ClusterNode node);
+
+        /// Whether the seed reported a node as up in the shadow round.
+        boolean wasUpAtSeed(UUID hostId);
+    }
+
+    private final ClusterMetadata cluster;
+    private final ClusterPlans.Joining self;
+    private final Gossip gossip;
+
+    public JoinPreparation(ClusterMetadata cluster, ClusterPlans.Joining self, Gossip gossip) {
+        this.cluster = cluster;
+        this.self = self;
+        this.gossip = gossip;
+    }
+
+    /// @param replaceAddress names the node to replace; null for an ordinary bootstrap
+    /// @return the host id of the node to replace; null for an ordinary bootstrap
+    /// @throws IOException if that node cannot be replaced
+    public @Nullable UUID run(@Nullable String replaceAddress) throws IOException {
+        abortPredecessor();
+        ClusterNode dead = replaceAddress == null ? null : claim(replaceAddress);
+        if (dead != null || !cluster.state().userTables().isEmpty()) {
+            // Writes wait for this node once it is registered, so coordinators must see it up by
+            // then.
+            for (int i = 0; i < HEARD_ROUNDS; i++) {
+                gossip.awaitRound();
+            }
+        }
+        if (dead == null) {
+            return null;
+        }
+        if (!dead.endpoint().equals(self.endpoint())) {
+            requireDown(dead);
+        }
+        LOG.info("Replacing node {}", dead);
+        return dead.hostId();
+    }
+
+    private void requireDown(ClusterNode dead) throws IOException {
+        if (gossip.wasUpAtSeed(dead.hostId()) && !gossip.isUp(dead)) {
+            LOG.info("The seed saw node {} up; waiting to see whether it is alive", dead);
+            for (int i = 0; i < SUSPECT_ROUNDS && !gossip.isUp(dead); i++) {
+                gossip.awaitRound();
+            }
+        }
+        if (gossip.isUp(dead)) {
+            throw new IOException(
+                    "Cannot replace a live node: %s is up (replace_address). Stop it first, or add this node without replace_address and decommission that one"
+                            .formatted(dead));
+        }
+    }
+
+    /// Aborts the unfinished bootstrap or replacement of an earlier node at this address, which was wiped.
+    private void abortPredecessor() throws IOException {
+        ClusterNode predecessor = predecessor(cluster.state());
+        if (predecessor == null) {
+            return;
+        }
+        LOG.warn(
+                "Aborting the unfinished bootstrap of node {}, which had this node's address",
+                predecessor);
+        require(
+                "The unfinished bootstrap of node %s cannot be aborted".formatted(predecessor),
+                TopologyChangeDriver.await(
+                        cluster.propose(state ->
+                                predecessor.equals(predecessor(state))
+                                        ? new ClusterTransformation.Remove(predecessor.hostId())
+                                        : null)));
+    }
+
+    private @Nullable ClusterNode predecessor(ClusterState state) {
+        ClusterNode holder = state.node(self.endpoint());
+        if (holder == null || holder.hostId().equals(self.hostId())) {
+            return null;
+        }
+        OperationKind kind = OperationKind.of(state, holder);
+        boolean isUnfinished =
+                kind == OperationKind.REPLACEMENT
+                        || (kind == OperationKind.BOOTSTRAP && state.isStreamingFor(holder));
+        return isUnfinished ? holder : null;
+    }
+
+    /// Finds the node to replace and, if this node has its address, gives it a placeholder address. The shadow round
+    /// has shown by then that no other node is up at this address.
+    ///
+    /// @param name an address, a host name or a host id
+    /// @throws IOException if there is no such node, or this node cannot replace it
+    private ClusterNode claim(String name) throws IOException {
+        String failure = "Cannot replace node %s (replace_address)".formatted(name);
+        ClusterNode dead;
+        try {
+            ClusterState state = cluster.state();
+            OperationChecks.requireLevelThree(state, "Replacing a node");
+            dead = find(state, NodeLookup.isLiteral(name) ? name : resolve(name));
+            OperationChecks.requireReplaceable(state, dead, self.location());
+        } catch (IllegalArgumentException | InvalidTransformationException e) {
+            throw new IOException(failure + ": " + e.getMessage(), e);
+        }
+        if (dead.endpoint().equals(self.endpoint())) {
+            UUID hostId = dead.hostId();
+            require(
+                    failure,
+                    TopologyChangeDriver.await(cluster.propose(state -> vacate(state, hostId))));
+        }
+        return dead;
+    }
+
+    private static String resolve(String hostName) {
+        try {
+            return InetAddress.getByName(hostName).getHostAddress();
+        } catch (UnknownHostException e) {
+            throw new IllegalArgumentException(
+                    "it is not an IP address, a host id or a known host name", e);
+        }
+    }
+
+    private ClusterNode find(ClusterState state, String name) {
+        if (NodeLookup.isAddress(name, self.endpoint())) {
+            for (ClusterNode node : state.nodes().values()) { // vacated by an earlier attempt
+                if (node.endpoint().equals(PlaceholderAddress.of(node.hostId(), self.endpoint()))) {
+                    return node;
+                }
+            }
+        }
+        return NodeLookup.find(state, name);
+    }
+
+    private @Nullable ClusterTransformation vacate(ClusterState state, UUID hostId) {
+        ClusterNode dead = state.node(self.endpoint());
+        if (dead == null || !dead.hostId().equals(hostId)) {
+            return null;
+        }
+        Endpoint placeholder = PlaceholderAddress.of(hostId, self.endpoint());
+        return new ClusterTransformation.Update(hostId, placeholder, placeholder, dead.release());
+    }
+
+    private static void require(String failure, Outcome outcome) throws IOException {
+        if (!(outcome instanceof Outcome.Committed || outcome instanceof Outcome.Unchanged)) {
+            throw new IOException(outcome.told(failure));
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.gossip.ring.TokenAllocator;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/// The settings for how a node joins, and for the metadata members.
+///
+/// @param replaceAddress the dead node that a new node replaces: an address, a host name or a host id
+/// @param allocationFactor the replication factor for which a new node chooses its tokens
+/// @param replaceMemberAfter how long a metadata member may be down before another node takes its role
+public record MembershipOptions(
+        @Nullable String replaceAddress, int allocationFactor, Duration replaceMemberAfter) {
+    public static final MembershipOptions DEFAULT =
+            new MembershipOptions(
+                    null, TokenAllocator.DEFAULT_REPLICATION_FACTOR, Duration.ofMinutes(10));
+}

@@ -1,0 +1,127 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.MoveChange;
+import io.helenus.engine.cluster.NodeOperation;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Resumes a decommission, move or removal that is in the metadata log but has no driver, because its driver has
+/// restarted, died or failed. A node resumes its own decommission or move. A removal is resumed by its coordinator
+/// or, while that is down, by the first live node; two drivers at once are harmless. Any thread.
+public final class OperationResumer {
+    private static final Logger LOG = LoggerFactory.getLogger(OperationResumer.class);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private final ClusterMetadata cluster;
+    private final Membership membership;
+    private final Predicate<ClusterNode> isUp;
+    private final LongFunction<CompletionStage<?>> decommission;
+    private final BackgroundTask task;
+    private boolean hasResumed; // the last run has; the next one only begins to watch again
+
+    /// @param decommission resumes this node's decommission, which is in progress at the given epoch
+    public OperationResumer(
+            ClusterMetadata cluster,
+            Membership membership,
+            BackgroundTasks tasks,
+            Predicate<ClusterNode> isUp,
+            LongFunction<CompletionStage<?>> decommission) {
+        this.cluster = cluster;
+        this.membership = membership;
+        this.isUp = isUp;
+        this.decommission = decommission;
+        task =
+                tasks.define(
+                                "topology_resume",
+                                "Resuming an interrupted decommission, move or removal")
+                        .retryWith(Backoff.fixed(RETRY_NANOS))
+                        .build(this::check);
+    }
+
+    /// To be called with the present state, and with each later one.
+    public void changed(ClusterState state) {
+        if (hasOperation(state)) {
+            task.schedule(CHECK_NANOS);
+        }
+    }
+
+    private static boolean hasOperation(ClusterState state) {
+        // Below level 3 the state does not tell a decommission from a removal.
+        return state.featureLevel() >= FeatureLevel.THREE && state.nextToMove() != null;
+    }
+
+    private Next check() {
+        ClusterState state = cluster.state();
+        ClusterNode node = hasResumed ? null : state.nextToMove();
+        CompletionStage<?> resumed =
+                node == null || membership.isDriving(node.hostId()) ? null : resume(state, node);
+        hasResumed = resumed != null;
+        if (node == null || resumed == null) {
+            return hasOperation(state) ? Next.after(CHECK_NANOS) : Next.IDLE;
+        }
+        LOG.info("Resuming the {} of node {}", OperationKind.of(state, node), node);
+        return Next.when(resumed.handle((result, failure) -> ended(node, result, failure)));
+    }
+
+    private static Next ended(
+            ClusterNode node, @Nullable Object result, @Nullable Throwable failure) {
+        String error = null;
+        if (failure != null) {
+            error = Objects.requireNonNullElse(failure.getCause(), failure).getMessage();
+        } else if (result instanceof Outcome outcome && !(outcome instanceof Outcome.Unchanged)) {
+            error = outcome.told("It was not committed");
+        }
+        if (error == null) {
+            return Next.after(0);
+        }
+        LOG.warn("The resumed operation of node {} has stopped: {}", node, error);
+        return Next.failed(error);
+    }
+
+    /// @return null if the operation is for another node to drive
+    private @Nullable CompletionStage<?> resume(ClusterState state, ClusterNode node) {
+        UUID hostId = node.hostId();
+        if (state.operations().of(hostId) instanceof NodeOperation.Removal(UUID coordinator)) {
+            return drivesRemoval(state, coordinator)
+                    ? membership.remove(hostId, state.epoch())
+                    : null;
+        }
+        if (!hostId.equals(cluster.hostId())) {
+            return null;
+        }
+        Long token = MoveChange.targetOf(state, hostId);
+        if (token != null) {
+            return membership.move(token, state.epoch());
+        }
+        return OperationKind.of(state, node) == OperationKind.DECOMMISSION
+                ? decommission.apply(state.epoch())
+                : null;
+    }
+
+    private boolean drivesRemoval(ClusterState state, UUID coordinator) {
+        ClusterNode driver = state.node(coordinator);
+        return driver != null && isUp.test(driver)
+                ? coordinator.equals(cluster.hostId())
+                : cluster.isLeader(
+                        state, node -> node.state() == NodeState.NORMAL && isUp.test(node));
+    }
+}

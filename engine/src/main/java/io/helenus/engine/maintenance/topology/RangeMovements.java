@@ -1,0 +1,258 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeOperation;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.replication.sync.AntiEntropyRepair;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.ring.Member;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Starts streaming on the nodes that gain token ranges in a topology change, and polls them until they finish. Also
+/// serves those requests on this node. Any thread.
+public final class RangeMovements {
+    private static final Logger LOG = LoggerFactory.getLogger(RangeMovements.class);
+    private static final long BLOCKED_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int BAD_REQUEST = 256;
+
+    private final Transfers transfers;
+    private final AutomaticCleanup cleanup;
+    private final ClusterMetadata cluster;
+    private final Timer timer;
+    private final AntiEntropyRepair repair;
+    private final ReplicationStreams replicationStreams;
+    private volatile @Nullable Messenger messenger;
+    private @Nullable Incoming incoming; // guarded by this
+
+    /// What this node streams for the operation of one node.
+    private final class Incoming {
+        final ClusterNode subject;
+        final RangeStreamer streamer;
+
+        /// Whether the subject itself has polled last: then it is up, whatever gossip says, and has its rows.
+        volatile boolean isSubjectUp;
+
+        Incoming(long epoch, ClusterState state, ClusterNode subject) {
+            this.subject = subject;
+            streamer =
+                    new RangeStreamer(
+                            transfers,
+                            cleanup,
+                            operation(state, subject),
+                            epoch,
+                            state,
+                            () -> new StreamPlan(state, subject).of(cluster.hostId(), this::isUp));
+        }
+
+        private boolean isUp(Endpoint endpoint) {
+            ClusterNode self = cluster.state().node(cluster.hostId());
+            return isSubjectUp && endpoint.equals(subject.endpoint())
+                    || self != null && self.endpoint().equals(endpoint)
+                    || transfers.isUp(endpoint);
+        }
+    }
+
+    RangeMovements(Transfers transfers, AutomaticCleanup cleanup) {
+        this.cleanup = cleanup;
+        this.transfers = transfers;
+        cluster = transfers.environment().cluster();
+        timer = transfers.environment().timer();
+        repair = new AntiEntropyRepair(cluster, transfers.sync(), transfers.throttle());
+        replicationStreams = new ReplicationStreams(transfers, cleanup, repair);
+    }
+
+    /// Whether this node is about to delete its rows in pending ranges of a keyspace, before it streams them.
+    public boolean dropsStaleRows(String keyspace) {
+        return !cleanup.regained(cluster.state(), keyspace).isEmpty();
+    }
+
+    /// Makes replicas equal.
+    public AntiEntropyRepair repair() {
+        return repair;
+    }
+
+    /// Fetches ranges outside a topology change, and reports the progress of all streaming.
+    public Transfers fetcher() {
+        return transfers;
+    }
+
+    /// There are other nodes.
+    ///
+    /// @param up whether one can be reached
+    public void connect(Messenger messages, Predicate<Endpoint> up) {
+        transfers.connect(messages, up);
+        replicationStreams.connect(messages);
+        messages.register(Verb.FETCH_ROWS, (from, message) -> answer(messages, from, message));
+        messenger = messages;
+    }
+
+    /// To be called after each change of the cluster state: stops streaming for a change that has ended or was aborted.
+    public void clusterChanged() {
+        replicationStreams.clusterChanged();
+        synchronized (this) {
+            if (incoming != null && !cluster.state().streamsAs(incoming.streamer.state())) {
+                incoming.streamer.stop();
+                incoming = null;
+            }
+        }
+    }
+
+    private static String operation(ClusterState state, ClusterNode subject) {
+        String name =
+                switch (state.operations().of(subject.hostId())) {
+                    case NodeOperation.Replacement _ -> "Replacement by";
+                    case NodeOperation.Removal _ -> "Removal of";
+                    case NodeOperation.Move _ -> "Move of";
+                    case null ->
+                            subject.state() == NodeState.JOINING
+                                    ? "Bootstrap of"
+                                    : "Decommission of";
+                };
+        return name + " " + subject.endpoint().address().getHostAddress();
+    }
+
+    private void answer(Messenger messages, Endpoint from, Message message) {
+        ByteBuffer payload = message.payload();
+        if (payload.remaining() != 3 * Long.BYTES) {
+            messages.fail(from, message, BAD_REQUEST, "a FETCH_ROWS request must have 24 bytes");
+            return;
+        }
+        UUID subject = new UUID(payload.getLong(), payload.getLong());
+        long epoch = payload.getLong();
+        Callbacks.whenComplete(
+                cluster.reached(epoch, StreamPoll.REQUEST_NANOS / 2),
+                (_, failure) -> {
+                    if (failure == null) {
+                        messages.respond(from, message, fetch(subject, epoch, from).encode());
+                    } else {
+                        messages.fail(
+                                from, message, BAD_REQUEST, "not at epoch %d".formatted(epoch));
+                    }
+                });
+    }
+
+    /// Reports this node's progress, and starts streaming if that has not begun.
+    ///
+    /// @param driver the node that drives the change
+    private synchronized StreamProgress fetch(UUID subject, long epoch, Endpoint driver) {
+        Incoming current = incoming;
+        if (current == null
+                || current.streamer.epoch() < epoch
+                || !current.subject.hostId().equals(subject)) {
+            ClusterState state = cluster.state();
+            ClusterNode node = state.node(subject);
+            if (node == null) {
+                return new StreamProgress(false, 0, 0, 0, "The cluster has no node " + subject);
+            }
+            if (!state.isStreamingFor(node)) {
+                return new StreamProgress(false, 0, 0, 0, ""); // a late request
+            }
+            if (current != null) {
+                current.streamer.stop();
+            }
+            current = new Incoming(epoch, state, node);
+            incoming = current;
+        }
+        current.isSubjectUp = driver.equals(current.subject.endpoint());
+        return current.streamer.poll();
+    }
+
+    /// The progress of streaming to this node for the current topology change; null if there is none.
+    public synchronized @Nullable StreamProgress report() {
+        return incoming == null ? null : incoming.streamer.report();
+    }
+
+    /// Has every node fetch what it needs before a node that joins or leaves has come or gone. All of them follow the
+    /// state already, and no write is under way that does not.
+    ///
+    /// @return complete when they have it, or when the cluster has changed so that it is about other ranges. Fails if
+    ///     streaming for a leaving node is blocked. A bootstrap keeps trying instead: writes to its ranges need it up.
+    public CompletionStage<Void> move(ClusterState state, ClusterNode subject) {
+        SortedMap<UUID, Member> gaining = new StreamPlan(state, subject).gaining();
+        List<CompletableFuture<Void>> all = new ArrayList<>();
+        for (Member member : gaining.values()) {
+            Poll poll = new Poll(state, subject, member);
+            all.add(poll.end);
+            poll.poll();
+        }
+        LOG.info(
+                "Node {} is {}: streaming to {}",
+                subject,
+                subject.state(),
+                gaining.isEmpty() ? "no nodes" : gaining.values());
+        return CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0]));
+    }
+
+    /// Streams a keyspace whose replication has changed, and blocks until its new replicas have it durably.
+    void relocate(ClusterState state, KeyspaceSchema keyspace) throws IOException {
+        replicationStreams.stream(state, keyspace);
+    }
+
+    /// Why streaming fails for a replication change that this node drives; null if it does not.
+    public @Nullable String relocationError() {
+        return replicationStreams.error();
+    }
+
+    private final class Poll extends StreamPoll {
+        private final ClusterState state;
+        private final ClusterNode subject;
+
+        Poll(ClusterState state, ClusterNode subject, Member member) {
+            super(member, timer);
+            this.state = state;
+            this.subject = subject;
+        }
+
+        @Override
+        void poll() {
+            Messenger messages = messenger;
+            if (!cluster.state().streamsAs(state)) {
+                boolean _ = end.complete(null);
+            } else if (member.hostId().equals(cluster.hostId())) {
+                hear(fetch(subject.hostId(), state.epoch(), member.endpoint()));
+            } else if (messages == null) {
+                again("internode messaging has not started on this node yet");
+            } else {
+                ByteBuffer request = ByteBuffer.allocate(3 * Long.BYTES);
+                request.putLong(subject.hostId().getMostSignificantBits());
+                request.putLong(subject.hostId().getLeastSignificantBits());
+                request.putLong(state.epoch()).flip();
+                messages.request(member.endpoint(), Verb.FETCH_ROWS, request, REQUEST_NANOS, this);
+            }
+        }
+
+        @Override
+        void blocked(String why) {
+            if (subject.state() == NodeState.JOINING) {
+                timer.after(BLOCKED_NANOS, this::poll);
+                return;
+            }
+            String text =
+                    "%s cannot take over the ranges of %s. %s. Repeat the command once this is fixed"
+                            .formatted(member, subject, why);
+            LOG.error("{}", text);
+            fail(text);
+        }
+    }
+}

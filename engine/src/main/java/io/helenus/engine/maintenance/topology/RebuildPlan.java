@@ -1,0 +1,172 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.placement.OwnedRanges;
+import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/// The ranges that a rebuild streams to this node, and their sources, for one cluster state. Most messages begin
+/// as Cassandra's do.
+final class RebuildPlan {
+    private final ClusterState state;
+    private final ClusterNode self;
+    private final RebuildRequest request;
+
+    /// @throws InvalidTransformationException if the request names something that does not exist or contradicts itself
+    RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request) {
+        this.state = state;
+        this.self = self;
+        this.request = request;
+        requireDataCenter();
+        if (!request.keyspace().isEmpty() && state.schema().keyspace(request.keyspace()) == null) {
+            throw new InvalidTransformationException(
+                    "Keyspace %s does not exist".formatted(request.keyspace()));
+        }
+        if (request.keyspace().isEmpty() && !request.ranges().isEmpty()) {
+            throw new InvalidTransformationException("Cannot specify tokens without keyspace.");
+        }
+        if (request.sources().contains(self.hostId())) {
+            throw new InvalidTransformationException(
+                    "This host was specified as a source for rebuilding. Sources for a rebuild can only be other nodes in the cluster.");
+        }
+    }
+
+    private void requireDataCenter() {
+        String name = request.sourceDataCenter();
+        SortedSet<String> known = new TreeSet<>();
+        state.nodes().values().forEach(node -> known.add(node.location().dataCenter()));
+        if (!name.isEmpty() && !known.contains(name)) {
+            throw new InvalidTransformationException(
+                    "Provided datacenter '%s' is not a valid datacenter, available datacenters are: %s"
+                            .formatted(name, String.join(",", known)));
+        }
+        if (request.excludesLocalDataCenter() && name.equals(self.location().dataCenter())) {
+            throw new InvalidTransformationException(
+                    "Cannot set source data center to be local data center, when excludeLocalDataCenter flag is set");
+        }
+    }
+
+    /// Leaves out the ranges that have no permitted source. That is an error only if the request names their
+    /// keyspace.
+    ///
+    /// @throws InvalidTransformationException if a requested range is not this node's, or has no source
+    /// @throws IllegalStateException if all sources of a range are down
+    List<RangeFetch.Part> parts(Predicate<ClusterNode> isUp) {
+        List<RangeFetch.Part> parts = new ArrayList<>();
+        for (KeyspaceSchema keyspace : keyspaces()) {
+            requireOwned(keyspace);
+            Placement placement = Placement.of(state.ring(), state.readBy(keyspace).onRing());
+            Map<Set<UUID>, List<TokenRange>> bySources = new LinkedHashMap<>();
+            for (int i = 0; i < placement.rangeCount(); i++) {
+                List<TokenRange> wanted = requested(placement.range(i));
+                if (!wanted.isEmpty() && placement.naturalOfRange(i).contains(self.hostId())) {
+                    Set<UUID> sources = sources(keyspace, placement, i, isUp);
+                    bySources.computeIfAbsent(sources, _ -> new ArrayList<>()).addAll(wanted);
+                }
+            }
+            bySources.remove(Set.of());
+            bySources.forEach((sources, ranges) ->
+                    parts.add(new RangeFetch.Part(keyspace, ranges, sources, sources, false)));
+        }
+        return parts;
+    }
+
+    /// The keyspaces that the request covers, and that have something to stream.
+    List<KeyspaceSchema> keyspaces() {
+        return state.schema().keyspaces().values().stream()
+                .filter(keyspace ->
+                        (request.keyspace().isEmpty() || request.keyspace().equals(keyspace.name()))
+                                && !SchemaNames.isSystem(keyspace.name())
+                                && !keyspace.tables().isEmpty()
+                                && keyspace.replication().strategy()
+                                        != ReplicationParams.Strategy.LOCAL)
+                .toList();
+    }
+
+    private void requireOwned(KeyspaceSchema keyspace) {
+        List<TokenRange> owned = OwnedRanges.of(state, keyspace, self.hostId());
+        for (TokenRange range : request.ranges()) {
+            for (TokenRange piece : range.unwrapped()) {
+                if (owned.stream()
+                        .noneMatch(own ->
+                                own.left() <= piece.left() && piece.right() <= own.right())) {
+                    throw new InvalidTransformationException(
+                            "The specified range %s is not a range that is owned by this node."
+                                    .formatted(range));
+                }
+            }
+        }
+    }
+
+    /// The parts of a range that the request asks for.
+    private List<TokenRange> requested(TokenRange range) {
+        if (request.ranges().isEmpty()) {
+            return List.of(range);
+        }
+        List<TokenRange> common = new ArrayList<>();
+        for (TokenRange piece : range.unwrapped()) {
+            for (TokenRange asked : request.ranges()) {
+                for (TokenRange other : asked.unwrapped()) {
+                    long left = Math.max(piece.left(), other.left());
+                    long right = Math.min(piece.right(), other.right());
+                    if (left < right) {
+                        common.add(new TokenRange(left, right));
+                    }
+                }
+            }
+        }
+        return common;
+    }
+
+    private Set<UUID> sources(
+            KeyspaceSchema keyspace, Placement placement, int index, Predicate<ClusterNode> isUp) {
+        List<Member> permitted =
+                placement.naturalOfRange(index).members().stream().filter(this::isSource).toList();
+        Set<UUID> live = new TreeSet<>();
+        for (Member member : permitted) {
+            ClusterNode node = state.node(member.hostId());
+            if (node != null && isUp.test(node)) {
+                live.add(member.hostId());
+            }
+        }
+        if (live.isEmpty()) {
+            String text =
+                    "Unable to find sufficient sources for streaming range %s in keyspace %s"
+                            .formatted(placement.range(index), keyspace.name());
+            if (!permitted.isEmpty()) {
+                throw new IllegalStateException("%s: %s are down".formatted(text, permitted));
+            }
+            if (!request.keyspace().isEmpty()) {
+                throw new InvalidTransformationException(
+                        "%s: none of its other replicas is a permitted source".formatted(text));
+            }
+        }
+        return live;
+    }
+
+    private boolean isSource(Member member) {
+        String dataCenter = member.location().dataCenter();
+        return !member.hostId().equals(self.hostId())
+                && (request.sources().isEmpty() || request.sources().contains(member.hostId()))
+                && (request.sourceDataCenter().isEmpty()
+                        || request.sourceDataCenter().equals(dataCenter))
+                && !(request.excludesLocalDataCenter()
+                        && dataCenter.equals(self.location().dataCenter()));
+    }
+}

@@ -1,0 +1,72 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterCodec;
+import io.helenus.engine.cluster.ClusterInput;
+import io.helenus.engine.cluster.ClusterOutput;
+import io.helenus.gossip.ring.TokenRange;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+
+/// The arguments of `nodetool rebuild`. An empty text or list restricts nothing.
+///
+/// @param sources host ids
+public record RebuildRequest(
+        String sourceDataCenter,
+        String keyspace,
+        List<TokenRange> ranges,
+        List<UUID> sources,
+        boolean excludesLocalDataCenter) {
+    private static final int FORMAT = 1;
+
+    public RebuildRequest {
+        ranges = List.copyOf(ranges);
+        sources = List.copyOf(sources);
+    }
+
+    /// The package documentation has the format.
+    byte[] encode() {
+        return new ClusterOutput()
+                .u8(FORMAT)
+                .text(sourceDataCenter)
+                .text(keyspace)
+                .list(ranges, RebuildRequest::writeRange)
+                .list(sources, ClusterOutput::uuid)
+                .u8(excludesLocalDataCenter ? 1 : 0)
+                .toBytes();
+    }
+
+    /// @throws io.helenus.engine.cluster.ClusterFormatException if the bytes are no request
+    static RebuildRequest decode(byte[] bytes) {
+        ClusterInput in = new ClusterInput(ByteBuffer.wrap(bytes));
+        int format = in.u8("the format");
+        if (format != FORMAT) {
+            throw in.wrong("ends format %d, known here is %d".formatted(format, FORMAT));
+        }
+        RebuildRequest request =
+                new RebuildRequest(
+                        in.text("a data centre", ClusterCodec.NAME_BYTES_MAX),
+                        in.text("a keyspace", ClusterCodec.NAME_BYTES_MAX),
+                        readRanges(in),
+                        in.list(
+                                "sources",
+                                ClusterCodec.NODES_MAX,
+                                2 * Long.BYTES,
+                                () -> in.uuid("a host id")),
+                        in.flag("excluding the local data centre"));
+        in.expectEnd();
+        return request;
+    }
+
+    static void writeRange(ClusterOutput out, TokenRange range) {
+        out.i64(range.left()).i64(range.right());
+    }
+
+    static List<TokenRange> readRanges(ClusterInput in) {
+        return in.list(
+                "ranges",
+                ClusterCodec.TOKENS_MAX,
+                2 * Long.BYTES,
+                () -> new TokenRange(in.i64("a token"), in.i64("a token")));
+    }
+}

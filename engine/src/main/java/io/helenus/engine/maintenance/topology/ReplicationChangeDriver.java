@@ -1,0 +1,105 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.cluster.RelocationChange;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.engine.util.background.Next;
+import io.helenus.gossip.Endpoint;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Moves a keyspace's data to its new replicas after its replication has changed. The first live node drives the
+/// change, and the next one starts over if it dies; two concurrent drivers are harmless.
+public final class ReplicationChangeDriver {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicationChangeDriver.class);
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final ClusterMetadata cluster;
+    private final TopologyChangeDriver steps;
+    private final RangeMovements movements;
+    private final Predicate<Endpoint> isUp;
+    private final BackgroundTask task;
+    private String obstacle = ""; // of the task
+
+    /// @param workers run each task on a virtual thread
+    /// @param isUp whether another node can be reached
+    public ReplicationChangeDriver(
+            ClusterMetadata cluster,
+            TopologyChangeDriver steps,
+            Executor workers,
+            BackgroundTasks tasks,
+            RangeMovements movements,
+            Predicate<Endpoint> isUp) {
+        this.cluster = cluster;
+        this.steps = steps;
+        this.movements = movements;
+        this.isUp = isUp;
+        // Only the leader takes a worker.
+        task =
+                tasks.define("replication_change", "Streaming data after a replication change")
+                        .onlyIf(() -> !cluster.state().relocations().isEmpty())
+                        .onLeader(this::isLeader, CHECK_NANOS)
+                        .retryWith(Backoff.fixed(CHECK_NANOS))
+                        .build(() ->
+                                Next.when(CompletableFuture.supplyAsync(this::relocate, workers)));
+    }
+
+    /// To be called with the present state, and with each later one.
+    public void changed(ClusterState state) {
+        if (!state.relocations().isEmpty()) {
+            task.schedule(0);
+        }
+    }
+
+    private boolean isLeader() {
+        return cluster.isLeader(
+                cluster.state(),
+                node ->
+                        node.hostId().equals(cluster.hostId())
+                                || (node.state() == NodeState.NORMAL
+                                        && isUp.test(node.endpoint())));
+    }
+
+    private Next relocate() {
+        String why = "";
+        for (String keyspace : List.copyOf(cluster.state().relocations().keySet())) {
+            try {
+                Outcome outcome =
+                        steps.take(
+                                new RelocationChange(keyspace), state -> move(state, keyspace), 0);
+                if (outcome instanceof Outcome.Unchanged) {
+                    LOG.info("The replication change of keyspace {} is complete", keyspace);
+                } else {
+                    why = outcome.told("The metadata change was not committed");
+                }
+            } catch (IOException | RuntimeException e) {
+                why = String.valueOf(e.getMessage());
+            }
+        }
+        if (!why.isEmpty() && !why.equals(obstacle)) {
+            LOG.warn("Cannot complete a replication change: {}; retrying", why);
+        }
+        obstacle = why;
+        return why.isEmpty() ? Next.after(0) : Next.failed(why);
+    }
+
+    private void move(ClusterState state, String keyspace) throws IOException {
+        KeyspaceSchema schema = state.schema().keyspace(keyspace);
+        if (schema == null) {
+            return; // it was dropped
+        }
+        movements.relocate(state, schema);
+    }
+}

@@ -1,0 +1,226 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.Relocation;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.replication.sync.AntiEntropyRepair;
+import io.helenus.engine.replication.sync.ReplicaSyncException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.ring.Member;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+import org.jspecify.annotations.Nullable;
+
+/// Streams a keyspace whose replication has changed: starts the rounds of its [ReplicationPlan] on their nodes and polls
+/// them. Also serves those requests on this node. Any thread.
+final class ReplicationStreams {
+    private static final int BAD_REQUEST = 256;
+
+    private record Round(String keyspace, int number) {}
+
+    private final Transfers transfers;
+    private final AutomaticCleanup cleanup;
+    private final ClusterMetadata cluster;
+    private final AntiEntropyRepair repair;
+    private final Map<String, String> errors = new ConcurrentSkipListMap<>(); // by keyspace
+    private final Map<Round, RangeStreamer> streamers = new LinkedHashMap<>(); // guarded by this
+
+    /// @param repair copies rows instead while the cluster has older nodes
+    ReplicationStreams(Transfers transfers, AutomaticCleanup cleanup, AntiEntropyRepair repair) {
+        this.cleanup = cleanup;
+        this.transfers = transfers;
+        cluster = transfers.environment().cluster();
+        this.repair = repair;
+    }
+
+    void connect(Messenger messages) {
+        messages.register(Verb.FETCH_KEYSPACE, (from, message) -> serve(messages, from, message));
+    }
+
+    /// Blocks until the new replicas have the keyspace durably.
+    ///
+    /// @throws IOException if streaming is blocked, or the ring or the replication has changed again
+    void stream(ClusterState state, KeyspaceSchema keyspace) throws IOException {
+        if (!state.hasRowsPlaced()
+                || !state.nodes().values().stream().allMatch(this::streamsFiles)) {
+            errors.remove(keyspace.name());
+            try {
+                repair.relocate(state, keyspace);
+                return;
+            } catch (ReplicaSyncException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+        ReplicationPlan plan = new ReplicationPlan(state, keyspace);
+        for (int number = 1; number <= ReplicationPlan.ROUNDS; number++) {
+            List<CompletableFuture<Void>> all = new ArrayList<>();
+            for (Member member : plan.targets(number).values()) {
+                Poll poll = new Poll(state, new Round(keyspace.name(), number), member);
+                all.add(poll.end);
+                poll.poll();
+            }
+            var _ =
+                    TopologyChangeDriver.await(
+                            CompletableFuture.allOf(all.toArray(new CompletableFuture<?>[0])));
+        }
+        errors.remove(keyspace.name());
+    }
+
+    /// The internode version of a node that is down may be unknown, so its registered release decides.
+    private boolean streamsFiles(ClusterNode node) {
+        return transfers.streamsFiles(node.hostId())
+                || !transfers.isUp(node.endpoint())
+                        && Release.of(node).featureLevel() >= FeatureLevel.THREE;
+    }
+
+    /// Why streaming fails for a change that this node drives; null if it does not.
+    @Nullable String error() {
+        errors.keySet().retainAll(cluster.state().relocations().keySet());
+        return errors.entrySet().stream()
+                .map(each -> "keyspace %s: %s".formatted(each.getKey(), each.getValue()))
+                .findFirst()
+                .orElseGet(repair::relocationError);
+    }
+
+    /// Stops streaming that a new cluster state has made obsolete.
+    synchronized void clusterChanged() {
+        ClusterState state = cluster.state();
+        streamers
+                .entrySet()
+                .removeIf(each -> {
+                    boolean isObsolete =
+                            !isSameChange(each.getValue().state(), state, each.getKey().keyspace());
+                    if (isObsolete) {
+                        each.getValue().stop();
+                    }
+                    return isObsolete;
+                });
+    }
+
+    private static boolean isSameChange(ClusterState before, ClusterState now, String keyspace) {
+        KeyspaceSchema old = before.schema().keyspace(keyspace);
+        KeyspaceSchema current = now.schema().keyspace(keyspace);
+        return old != null
+                && current != null
+                && old.replication().equals(current.replication())
+                && before.ring().equals(now.ring())
+                && Objects.equals(
+                        before.relocations().get(keyspace), now.relocations().get(keyspace));
+    }
+
+    private void serve(Messenger messages, Endpoint from, Message message) {
+        ByteBuffer payload = message.payload();
+        if (payload.remaining() <= Long.BYTES + 1) {
+            messages.fail(from, message, BAD_REQUEST, "the FETCH_KEYSPACE request is truncated");
+            return;
+        }
+        long epoch = payload.getLong();
+        int number = payload.get();
+        Round round = new Round(StandardCharsets.UTF_8.decode(payload).toString(), number);
+        Callbacks.whenComplete(
+                cluster.reached(epoch, StreamPoll.REQUEST_NANOS / 2),
+                (_, failure) -> {
+                    if (failure == null) {
+                        messages.respond(from, message, fetch(round, epoch).encode());
+                    } else {
+                        messages.fail(from, message, BAD_REQUEST, "not at epoch " + epoch);
+                    }
+                });
+    }
+
+    /// Reports this node's progress in a round, and starts the round if that is due.
+    private synchronized StreamProgress fetch(Round round, long epoch) {
+        RangeStreamer known = streamers.get(round);
+        if (known != null && known.epoch() >= epoch) {
+            return known.poll();
+        }
+        ClusterState state = cluster.state();
+        KeyspaceSchema keyspace = state.schema().keyspace(round.keyspace());
+        Relocation relocation = state.relocations().get(round.keyspace());
+        if (keyspace == null || relocation == null || relocation.hasMoved()) {
+            return new StreamProgress(false, 0, 0, 0, ""); // a late request
+        }
+        if (known != null) {
+            known.stop();
+        }
+        ReplicationPlan plan = new ReplicationPlan(state, keyspace);
+        RangeStreamer next =
+                new RangeStreamer(
+                        transfers,
+                        cleanup,
+                        "Replication change of keyspace " + keyspace.name(),
+                        epoch,
+                        state,
+                        () -> plan.of(cluster.hostId(), round.number()));
+        streamers.put(round, next);
+        return next.poll();
+    }
+
+    private final class Poll extends StreamPoll {
+        private final ClusterState state;
+        private final Round round;
+
+        Poll(ClusterState state, Round round, Member member) {
+            super(member, transfers.environment().timer());
+            this.state = state;
+            this.round = round;
+        }
+
+        @Override
+        void poll() {
+            if (!isSameChange(state, cluster.state(), round.keyspace())) {
+                fail(
+                        "the ring or the replication of keyspace %s has changed"
+                                .formatted(round.keyspace()));
+            } else if (member.hostId().equals(cluster.hostId())) {
+                hear(fetch(round, state.epoch()));
+            } else {
+                byte[] name = round.keyspace().getBytes(StandardCharsets.UTF_8);
+                ByteBuffer request = ByteBuffer.allocate(Long.BYTES + 1 + name.length);
+                request.putLong(state.epoch()).put((byte) round.number()).put(name).flip();
+                transfers
+                        .messenger()
+                        .request(
+                                member.endpoint(),
+                                Verb.FETCH_KEYSPACE,
+                                MessagingVersion.V4,
+                                request,
+                                REQUEST_NANOS,
+                                this);
+            }
+        }
+
+        @Override
+        void blocked(String why) {
+            obstacleChanged(why);
+            fail("%s: %s".formatted(member, why));
+        }
+
+        @Override
+        void obstacleChanged(String why) {
+            if (why.isEmpty()) {
+                errors.remove(round.keyspace());
+            } else {
+                errors.put(round.keyspace(), "%s: %s".formatted(member, why));
+            }
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterCodec;
+import io.helenus.engine.cluster.ClusterFormatException;
+import io.helenus.engine.cluster.ClusterInput;
+import io.helenus.engine.cluster.ClusterOutput;
+import io.helenus.engine.maintenance.streaming.RangeSet;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The token ranges of each keyspace that this node has lost and whose rows it may still have. Not thread-safe.
+///
+/// The file `metadata/cleanup-pending` exists while there are any, with the field types of [io.helenus.engine.cluster]:
+/// u8 format (1) · list of (text keyspace · list of (i64 left · i64 right)).
+final class StaleRanges {
+    private static final Logger LOG = LoggerFactory.getLogger(StaleRanges.class);
+    private static final String FILE = "cleanup-pending";
+    private static final int FORMAT = 1;
+
+    private final MetadataFiles files;
+    private SortedMap<String, RangeSet> byKeyspace = new TreeMap<>();
+
+    StaleRanges(MetadataFiles files) {
+        this.files = files;
+        try {
+            if (files.exists(FILE)) {
+                decode(files.read(FILE));
+            }
+        } catch (IOException | ClusterFormatException e) {
+            LOG.warn(
+                    "Cannot read {}: {}; run nodetool cleanup",
+                    files.describe(FILE),
+                    e.getMessage());
+        }
+    }
+
+    boolean isEmpty() {
+        return byKeyspace.isEmpty();
+    }
+
+    RangeSet of(String keyspace) {
+        return byKeyspace.getOrDefault(keyspace, RangeSet.EMPTY);
+    }
+
+    /// Adds ranges, which count from now on even if the file cannot be written.
+    void add(Map<String, RangeSet> lost) throws IOException {
+        lost.forEach((keyspace, ranges) -> byKeyspace.merge(keyspace, ranges, RangeSet::plus));
+        save(byKeyspace);
+    }
+
+    /// Keeps of each keyspace's ranges what `kept` returns. Nothing changes if the file cannot be written.
+    void retain(BiFunction<String, RangeSet, RangeSet> kept) throws IOException {
+        SortedMap<String, RangeSet> left = new TreeMap<>(byKeyspace);
+        left.replaceAll(kept);
+        left.values().removeIf(RangeSet::isEmpty);
+        if (!left.equals(byKeyspace)) {
+            save(left);
+            byKeyspace = left;
+        }
+    }
+
+    private void save(SortedMap<String, RangeSet> ranges) throws IOException {
+        if (ranges.isEmpty()) {
+            files.delete(FILE);
+            files.forceDirectory();
+            return;
+        }
+        files.replace(
+                FILE,
+                new ClusterOutput()
+                        .u8(FORMAT)
+                        .list(
+                                List.copyOf(ranges.entrySet()),
+                                (out, each) ->
+                                        out.text(each.getKey())
+                                                .list(
+                                                        each.getValue().ranges(),
+                                                        RebuildRequest::writeRange))
+                        .toBytes());
+    }
+
+    private void decode(byte[] bytes) {
+        ClusterInput in = new ClusterInput(ByteBuffer.wrap(bytes));
+        int format = in.u8("the format");
+        if (format != FORMAT) {
+            throw in.wrong("has format %d, but only %d is supported".formatted(format, FORMAT));
+        }
+        List<Map.Entry<String, RangeSet>> entries =
+                in.list(
+                        "keyspaces",
+                        Integer.MAX_VALUE,
+                        1,
+                        () ->
+                                Map.entry(
+                                        in.text("a keyspace", ClusterCodec.NAME_BYTES_MAX),
+                                        new RangeSet(RebuildRequest.readRanges(in))));
+        in.expectEnd();
+        entries.forEach(each -> byKeyspace.put(each.getKey(), each.getValue()));
+    }
+}

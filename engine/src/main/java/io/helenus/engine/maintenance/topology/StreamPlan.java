@@ -1,0 +1,147 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.NodeOperation;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.maintenance.streaming.QuorumOverlap;
+import io.helenus.engine.maintenance.streaming.RangeFetch.Part;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.gossip.Endpoint;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.RangeMovement;
+import io.helenus.gossip.ring.Replicas;
+import io.helenus.gossip.ring.ReplicationStrategy;
+import io.helenus.gossip.ring.Ring;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/// The token ranges that change replicas when a node joins, leaves or moves, with their streaming targets and sources.
+/// Immutable.
+final class StreamPlan {
+    private record Sources(Set<UUID> from, Set<UUID> fallback) {}
+
+    private final Map<KeyspaceSchema, List<RangeMovement>> movements = new LinkedHashMap<>();
+    private final ClusterState state;
+    private final boolean isLeaving;
+    private final boolean isRemoval;
+
+    /// @param subject the node that joins, leaves or moves
+    StreamPlan(ClusterState state, ClusterNode subject) {
+        this.state = state;
+        isLeaving = subject.state() == NodeState.LEAVING;
+        isRemoval = state.operations().of(subject.hostId()) instanceof NodeOperation.Removal;
+        Ring before = state.ring();
+        Ring after = state.ringAfter(subject);
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            boolean isPlaced =
+                    !SchemaNames.isSystem(keyspace.name())
+                            && !keyspace.tables().isEmpty()
+                            && keyspace.replication().strategy()
+                                    != ReplicationParams.Strategy.LOCAL;
+            if (isPlaced) {
+                ReplicationStrategy strategy = state.readBy(keyspace).onRing();
+                movements.put(
+                        keyspace,
+                        RangeMovement.between(
+                                Placement.of(before, strategy), Placement.of(after, strategy)));
+            }
+        }
+    }
+
+    /// Nodes that need something, by host id.
+    SortedMap<UUID, Member> gaining() {
+        TreeMap<UUID, Member> gaining = new TreeMap<>();
+        for (List<RangeMovement> ofKeyspace : movements.values()) {
+            for (RangeMovement movement : ofKeyspace) {
+                movement.gained().forEach(member -> gaining.put(member.hostId(), member));
+            }
+        }
+        if (isRemoval) { // a lost node gets nothing; its own replacement or removal streams these
+            // ranges
+            gaining.keySet().removeAll(state.operations().lost());
+        }
+        return gaining;
+    }
+
+    /// What a node has to stream, and from where.
+    ///
+    /// If a replica hands a range over, that replica is the source: every acknowledged write then has as many copies as
+    /// before. Otherwise (the old replica is dead, or the range had fewer replicas than its replication factor) no single
+    /// replica is known to have every write, so all live replicas are sources, and they must overlap every quorum.
+    ///
+    /// @throws IllegalStateException if a required source is down
+    List<Part> of(UUID hostId, Predicate<Endpoint> isUp) {
+        List<Part> parts = new ArrayList<>();
+        movements.forEach((keyspace, ofKeyspace) -> {
+            Map<Sources, List<TokenRange>> bySources = new LinkedHashMap<>();
+            for (RangeMovement movement : ofKeyspace) {
+                for (Member gaining : movement.gained()) {
+                    if (gaining.hostId().equals(hostId)) {
+                        Sources sources = sources(state.readBy(keyspace), movement, gaining, isUp);
+                        bySources
+                                .computeIfAbsent(sources, _ -> new ArrayList<>())
+                                .add(movement.range());
+                    }
+                }
+            }
+            bySources.forEach((sources, ranges) ->
+                    parts.add(
+                            new Part(keyspace, ranges, sources.from(), sources.fallback(), true)));
+        });
+        return parts;
+    }
+
+    private Sources sources(
+            ReplicationParams replication,
+            RangeMovement movement,
+            Member gaining,
+            Predicate<Endpoint> isUp) {
+        List<Member> staying = usable(movement.before().minus(movement.lost()));
+        List<Member> live = staying.stream().filter(each -> isUp.test(each.endpoint())).toList();
+        List<Member> others =
+                QuorumOverlap.holds(replication, gaining.location().dataCenter(), staying, live)
+                        ? live
+                        : staying;
+        List<Member> lost = usable(movement.lost());
+        boolean isLostDead =
+                isLeaving && lost.stream().noneMatch(each -> isUp.test(each.endpoint()));
+        List<Member> from = lost.isEmpty() || isLostDead ? others : lost;
+        for (Member member : from) {
+            if (!isUp.test(member.endpoint())) {
+                throw new IllegalStateException(
+                        "%s is down and is needed as a streaming source: start it"
+                                .formatted(member));
+            }
+        }
+        Set<UUID> fallback = hostIds(from);
+        fallback.addAll(hostIds(others));
+        return new Sources(hostIds(from), fallback);
+    }
+
+    /// Without the nodes that are lost or being replaced.
+    private List<Member> usable(Replicas replicas) {
+        return replicas.members().stream()
+                .filter(each -> !state.operations().isWrittenOff(each.hostId()))
+                .toList();
+    }
+
+    private static Set<UUID> hostIds(Collection<Member> members) {
+        Set<UUID> hostIds = new LinkedHashSet<>();
+        members.forEach(member -> hostIds.add(member.hostId()));
+        return hostIds;
+    }
+}

@@ -1,0 +1,202 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.StagedChange;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Runs the steps of a [StagedChange] and blocks until it ends. Several threads may run different changes.
+public final class TopologyChangeDriver {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyChangeDriver.class);
+    private static final long FOLLOW_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /// Does the work between the entries in the log.
+    @FunctionalInterface
+    public interface Mover {
+        /// Gives nodes the rows that they need.
+        ///
+        /// @param state that all nodes go by; no write is under way that does not
+        void move(ClusterState state) throws IOException;
+
+        /// All nodes go by a state that has to [settle][StagedChange.Settle].
+        default void settled(ClusterState state) throws IOException {}
+    }
+
+    private final ClusterMetadata cluster;
+    private final Timer timer;
+    private final LongSupplier nanoTime;
+    private final RequestTimeouts timeouts;
+
+    /// @param timeouts of requests, after which none is under way any more
+    public TopologyChangeDriver(
+            ClusterMetadata cluster, Timer timer, LongSupplier nanoTime, RequestTimeouts timeouts) {
+        this.cluster = cluster;
+        this.timer = timer;
+        this.nanoTime = nanoTime;
+        this.timeouts = timeouts;
+    }
+
+    /// @param patienceNanos for which it is tried again without a majority
+    /// @return the outcome that ended it; unchanged if all is done
+    public Outcome take(StagedChange change, Mover mover, long patienceNanos) throws IOException {
+        ClusterState state = cluster.state();
+        long deadline = nanoTime.getAsLong() + patienceNanos;
+        String waitsFor = "";
+        while (true) {
+            StagedChange.Step step;
+            try {
+                step = change.next(state);
+            } catch (InvalidTransformationException e) {
+                return new Outcome.Refused(state, e);
+            }
+            boolean isProposal = step instanceof StagedChange.Change;
+            switch (step) {
+                case StagedChange.Done _ -> {
+                    return new Outcome.Unchanged(state);
+                }
+                case StagedChange.Change _ -> {
+                    Outcome outcome = await(cluster.propose(change.planner()));
+                    switch (outcome) {
+                        case Outcome.Committed(_, ClusterState after) -> {
+                            state = latest(after);
+                            deadline = nanoTime.getAsLong() + patienceNanos;
+                        }
+                        case Outcome.Unchanged(ClusterState after) -> state = latest(after);
+                        case Outcome.Refused _ -> {
+                            return outcome;
+                        }
+                        case Outcome.Unavailable _, Outcome.Unknown _ -> {
+                            if (nanoTime.getAsLong() - deadline >= 0 || cluster.halted() != null) {
+                                return outcome;
+                            }
+                            LOG.warn("{}; retrying", outcome.told("No metadata majority"));
+                            state = cluster.state();
+                        }
+                    }
+                }
+                case StagedChange.Wait(String why) -> {
+                    if (!why.equals(waitsFor)) {
+                        LOG.warn("{}", why);
+                        waitsFor = why;
+                    }
+                    state = later(state);
+                }
+                case StagedChange.Settle(ClusterState now) -> {
+                    follow(now);
+                    mover.settled(now);
+                    change.settled(now);
+                    state = cluster.state();
+                }
+                case StagedChange.MoveRows(ClusterState now) -> {
+                    follow(now);
+                    awaitWrites(now, timer, timeouts);
+                    mover.move(now);
+                    change.moved(now);
+                    state = cluster.state();
+                }
+            }
+            if (!isProposal) { // time spent streaming or waiting is not time without a majority
+                deadline = nanoTime.getAsLong() + patienceNanos;
+            }
+        }
+    }
+
+    private ClusterState latest(ClusterState known) {
+        ClusterState present = cluster.state();
+        return present.epoch() > known.epoch() ? present : known;
+    }
+
+    private ClusterState later(ClusterState state) throws IOException {
+        CompletableFuture<Void> any = new CompletableFuture<>();
+        Callbacks.whenComplete(
+                cluster.reached(state.epoch() + 1, LOOK_NANOS), (_, _) -> any.complete(null));
+        var _ = await(any);
+        return cluster.state();
+    }
+
+    /// Waits until all nodes that are up go by a state.
+    private void follow(ClusterState state) throws IOException {
+        List<ClusterNode> silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
+        while (!silent.isEmpty()) {
+            LOG.warn(
+                    "The topology change is waiting for {} to reach epoch {}",
+                    silent,
+                    state.epoch());
+            silent = await(cluster.agreed(state.epoch(), FOLLOW_NANOS));
+        }
+    }
+
+    /// Blocks until every write that has begun has ended.
+    static void awaitWrites(ClusterState state, Timer timer, RequestTimeouts timeouts)
+            throws IOException {
+        CompletableFuture<Void> written = new CompletableFuture<>();
+        timer.after(longestWrite(state, timeouts).toNanos(), () -> written.complete(null));
+        var _ = await(written);
+    }
+
+    /// A conditional write is decided first.
+    private static Duration longestWrite(ClusterState state, RequestTimeouts timeouts) {
+        Duration longest = timeouts.conditional().plus(timeouts.write());
+        for (KeyspaceSchema keyspace : state.schema().keyspaces().values()) {
+            boolean hasCounters =
+                    keyspace.tables().values().stream().anyMatch(TableSchema::isCounter);
+            if (hasCounters && timeouts.counterWrite().compareTo(longest) > 0) {
+                longest = timeouts.counterWrite();
+            }
+        }
+        return longest;
+    }
+
+    /// Waits until something has ended.
+    public static <T> T await(CompletionStage<T> stage) throws IOException {
+        Thread waiting = Thread.currentThread();
+        AtomicReference<@Nullable End<T>> end = new AtomicReference<>();
+        Callbacks.whenComplete(
+                stage,
+                (result, failure) -> {
+                    end.set(new End<>(result, failure));
+                    LockSupport.unpark(waiting);
+                });
+        End<T> ended = end.get();
+        while (ended == null) {
+            LockSupport.park(stage);
+            if (waiting.isInterrupted()) {
+                throw new IOException("The topology change was interrupted");
+            }
+            ended = end.get();
+        }
+        return ended.result();
+    }
+
+    private record End<T>(T value, @Nullable Throwable failure) {
+        T result() throws IOException {
+            if (failure == null) {
+                return value;
+            }
+            Throwable cause = Callbacks.cause(failure);
+            boolean isPlain = cause.getClass() == IOException.class; // its message says it all
+            throw new IOException(
+                    "The topology change failed: " + (isPlain ? cause.getMessage() : cause), cause);
+        }
+    }
+}

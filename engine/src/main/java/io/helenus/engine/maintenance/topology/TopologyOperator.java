@@ -1,0 +1,95 @@
+package io.helenus.engine.maintenance.topology;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlans;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.MoveChange;
+import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Checks and starts the operator's commands to move a token, assassinate a node and abort an operation. Any thread;
+/// never blocks. Each stage completes with `Unchanged` on success, and each method throws an
+/// [InvalidTransformationException] if the command is refused at once.
+public final class TopologyOperator {
+    private static final Logger LOG = LoggerFactory.getLogger(TopologyOperator.class);
+
+    private final ClusterMetadata cluster;
+    private final Membership membership;
+    private final Predicate<ClusterNode> isUp;
+
+    public TopologyOperator(
+            ClusterMetadata cluster, Membership membership, Predicate<ClusterNode> isUp) {
+        this.cluster = cluster;
+        this.membership = membership;
+        this.isUp = isUp;
+    }
+
+    /// The host ids of the nodes to which a node's operation streams; empty once it has streamed.
+    public static Set<UUID> receivers(ClusterState state, ClusterNode subject) {
+        return state.isStreamingFor(subject)
+                ? new StreamPlan(state, subject).gaining().keySet()
+                : Set.of();
+    }
+
+    /// Moves this node to another token, or waits for the move to that token that is in progress.
+    public CompletionStage<Outcome> move(long token) {
+        ClusterState state = cluster.state();
+        OperationChecks.requireLevelThree(state, "Moving a token");
+        ClusterNode self = state.node(cluster.hostId());
+        if (self == null) {
+            throw new InvalidTransformationException("This node is not in the cluster");
+        }
+        if (!Long.valueOf(token).equals(MoveChange.targetOf(state, self.hostId()))) {
+            OperationChecks.requireSingleToken(self);
+            OperationChecks.requireNoOperation(state, "move a token");
+            for (ClusterNode node : state.nodes().values()) {
+                if (!isUp.test(node) && !state.userTables().isEmpty()) {
+                    throw new InvalidTransformationException(
+                            "Node %s is down and may have to send or receive data: start, replace or remove it first"
+                                    .formatted(node));
+                }
+            }
+        }
+        return membership.move(token, state.epoch());
+    }
+
+    /// Removes a dead node at once, without streaming.
+    public CompletionStage<Outcome> assassinate(ClusterNode node) {
+        if (isUp.test(node)) {
+            throw new InvalidTransformationException(
+                    "Endpoint still alive: %s. Stop it first, or decommission it".formatted(node));
+        }
+        LOG.warn("Assassinating node {}: its token ranges are not re-replicated", node);
+        return assassinate(node.hostId());
+    }
+
+    private CompletionStage<Outcome> assassinate(UUID hostId) {
+        return cluster.propose(ClusterPlans.assassinate(hostId))
+                .thenCompose(outcome ->
+                        outcome instanceof Outcome.Committed
+                                ? assassinate(hostId)
+                                : CompletableFuture.completedStage(outcome));
+    }
+
+    /// Aborts an operation that is still streaming. Its node need not be up.
+    public CompletionStage<Outcome> abort(ClusterNode node, OperationKind kind) {
+        return cluster.propose(ClusterPlans.abort(node.hostId(), kind))
+                .thenApply(outcome -> {
+                    if (outcome instanceof Outcome.Committed(_, ClusterState after)) {
+                        LOG.info("Aborted the {} of node {}", kind, node);
+                        return new Outcome.Unchanged(after);
+                    }
+                    return outcome;
+                });
+    }
+}

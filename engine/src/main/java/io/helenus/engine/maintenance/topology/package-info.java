@@ -1,0 +1,93 @@
+/// Topology changes: bootstrap, decommission, removenode and changes of a keyspace's replication, with the streaming that
+/// they need. This package decides which ranges move; [io.helenus.engine.maintenance.streaming] moves them.
+///
+/// The node calls `Membership.enter` when it starts, and the admin commands call `Membership.leave` (decommission) and
+/// `Membership.remove` (removenode).
+///
+/// | class | job |
+/// |---|---|
+/// | `Membership` | the entry point for bootstrap, decommission and removenode |
+/// | `JoinPreparation` | frees a new node's address, and finds the dead node that it replaces |
+/// | `TopologyOperator` | the entry point for move, assassinate and abort |
+/// | `OperationResumer` | resumes a decommission, move or removal that has lost its driver |
+/// | `Rebuild`, `RebuildPlan` | stream the ranges that this node already owns again |
+/// | `TopologyChangeDriver` | runs the steps of a [io.helenus.engine.cluster.StagedChange]: proposes, waits, streams |
+/// | `RangeMovements` | starts streaming on each node that gains ranges and polls it; serves `FETCH_ROWS` |
+/// | `StreamPlan` | which nodes gain which token ranges, and from which sources |
+/// | `RangeStreamer` | streams the ranges that this node gains in one change |
+/// | `StreamPoll`, `StreamProgress` | poll a node's `RangeStreamer`; its report |
+/// | `ReplicationChangeDriver` | moves data after `ALTER KEYSPACE` |
+/// | `ReplicationPlan`, `ReplicationStreams` | which nodes fetch what for it; start and poll them, and serve `FETCH_KEYSPACE` |
+/// | `AutomaticCleanup`, `StaleRanges` | remove the rows of lost ranges, at the latest before such a range is streamed again |
+/// | `StreamingServices` | starts streaming, healing and automatic cleanup on a node |
+/// | `TableOwnership` | the token ranges that cleanup must keep |
+///
+/// # Bootstrap
+///
+/// The joining node drives its own bootstrap. [io.helenus.engine.cluster.MembershipChange] derives the next step from the
+/// cluster state, so a restarted node resumes. Each change of state is an entry in the metadata log.
+///
+/// 1. The node registers its tokens and becomes `JOINING`. It is now a *pending replica* of its ranges: it receives
+///    writes, while reads still go to the old replicas.
+/// 2. It waits until all live nodes have applied that entry, and then for as long as a write can take (the LWT
+///    timeout plus the write timeout, or the counter timeout if that is longer and there are counters), so that no write
+///    with the old replica set is still in flight.
+/// 3. `RangeStreamer` fetches the ranges as SSTables. Client writes may interleave in any order. After a restart it
+///    compares the ranges that it has received, and fetches the rest.
+/// 4. After an fsync the node becomes `ARRIVED`: reads go to it, and writes still go to the old replicas too.
+/// 5. When all live nodes have applied that entry, it becomes `NORMAL`. The old replicas then clean up.
+///
+/// Only one node joins or leaves at a time, and neither begins during a replication change
+/// ([io.helenus.engine.cluster.ReplicationChecks]). A cluster without user tables skips steps 2 to 4.
+///
+/// # Decommission and removenode
+///
+/// These take the same steps through `LEAVING` and `DEPARTED`. The driving node, which is the leaving one or the one that
+/// runs `removenode`, polls every node that gains ranges, and its first request starts streaming there. A decommissioned
+/// node hands over its hints and batchlog entries before it is removed.
+///
+/// # Replacement, move and abort
+///
+/// A replacement is a bootstrap with the tokens of a dead node. That node stays a replica, though one that always counts as
+/// down, until the last entry removes it. A move has the same two phases, with the node `NORMAL` throughout. An abort is an
+/// entry that takes the pending replicas away again; it is possible only before reads have switched to them.
+///
+/// A rebuild changes no ownership. The file `metadata/rebuild` exists while it is unfinished, with the field types of
+/// [io.helenus.engine.cluster]: u8 format (1) · text source data centre · text keyspace · list of (i64 left · i64 right) ·
+/// list of u128 sources · u8 1 if the local data centre is excluded.
+///
+/// # Why no acknowledged write is lost
+///
+/// - Streaming starts when all nodes write to the pending replicas and every earlier write has ended.
+/// - The number of replicas that lack a write never grows. A new replica streams from the replica that it replaces or, if
+///   there is none, from a set of replicas that overlaps every quorum.
+/// - Paxos state is streamed in the same way, before the rows of its keyspace.
+/// - A node reports completion only after an fsync ([io.helenus.engine.replication.sync.SyncSession]).
+///
+/// If a source has a corrupt SSTable, the affected pages are read from the other replicas. If there is none, or a node
+/// keeps rejecting requests, streaming is *blocked*: it stops until it is requested again. The operator's command then
+/// fails, while a bootstrap keeps retrying.
+///
+/// # Messages
+///
+/// `FETCH_ROWS`, with big-endian integers:
+///
+/// | part | fields |
+/// |---|---|
+/// | request | u128 host id of the joining or leaving node · i64 epoch of the cluster state to stream for |
+/// | response | u8 1 if complete · i64 bytes · i64 partitions written · i32 tables left · UTF-8 cause of a delay |
+///
+/// The cause starts with `Streaming is blocked: ` if it needs an operator.
+///
+/// `FETCH_KEYSPACE`, from internode version 4, has the same response. Its request is i64 epoch · u8 round of the
+/// `ReplicationPlan` · UTF-8 keyspace. While any node is older, the driving node repairs the old and new replicas of the
+/// keyspace together instead.
+///
+/// # Threads
+///
+/// `Membership.enter` and `TopologyChangeDriver` block their caller. Decommission and removenode run on virtual
+/// threads, streaming and cleanup on the workers of `transfer`. Everything else returns at once, on any thread.
+@NullMarked
+package io.helenus.engine.maintenance.topology;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,376 @@
+package io.helenus.engine.maintenance.view.build;
+
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.DroppedColumn;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewSchema;
+import io.helenus.engine.storage.AttachedViews;
+import io.helenus.engine.storage.metadatalog.ViewBuildStore;
+import io.helenus.engine.storage.metadatalog.ViewBuildStore.Build;
+import io.helenus.sstable.model.RowKeys;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Builds the materialized views that are not built yet, one at a time. Any thread.
+public final class ViewBuilds implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ViewBuilds.class);
+
+    /// After so long a restart would have too much to do again.
+    private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /// How far a view is.
+    ///
+    /// @param partitions of the base table that it has, of this node's
+    public record Progress(TableSchema view, boolean isBuilt, long lastToken, long partitions) {
+        private boolean isOf(UUID base) {
+            ViewSchema definition = view.view();
+            return definition != null && definition.baseId().equals(base);
+        }
+    }
+
+    private final ViewBuildStore store;
+    private final Executor executor;
+    private final Timer timer;
+    private final LongSupplier nanoTime;
+
+    // Guarded by this.
+    private final Map<UUID, Progress> all = new LinkedHashMap<>();
+    private final Map<UUID, Build> kept = new LinkedHashMap<>(); // what a loss of power leaves
+    private @Nullable BaseRowSource source; // null before the start
+    private @Nullable UUID current;
+    private boolean
+            isOutdated; // what the current one is being told of is not the first part any more
+    private byte @Nullable [] next; // row of the table that the current one comes to
+    private long keptNanos;
+    private long schemaEpoch;
+    private boolean isClosed;
+
+    /// @param executor runs what may wait for a disk
+    public ViewBuilds(ViewBuildStore store, Executor executor, Timer timer, LongSupplier nanoTime) {
+        this.store = store;
+        this.executor = executor;
+        this.timer = timer;
+        this.nanoTime = nanoTime;
+    }
+
+    /// Goes on where the node was when it ended.
+    public synchronized void start(Schema schema, BaseRowSource rows) throws IOException {
+        source = rows;
+        schemaEpoch = schema.epoch();
+        store.read().forEach(build -> kept.put(build.view(), build));
+        for (TableSchema view : views(schema)) {
+            Build build = kept.get(view.id());
+            all.put(
+                    view.id(),
+                    build == null
+                            ? unbuilt(view)
+                            : new Progress(
+                                    view, build.isDone(), build.lastToken(), build.partitions()));
+        }
+        next();
+    }
+
+    /// Takes in views that have come, and forgets those that have gone. A view that gets a column which its table had
+    /// dropped is made anew: rows may have values of it.
+    public synchronized void follow(Schema schema) {
+        if (source == null) {
+            return; // the start sees to it
+        }
+        schemaEpoch = schema.epoch();
+        Map<UUID, Progress> before = new LinkedHashMap<>(all);
+        all.clear();
+        Set<UUID> outdated = new LinkedHashSet<>();
+        for (TableSchema view : views(schema)) {
+            Progress known = before.get(view.id());
+            all.put(
+                    view.id(),
+                    known == null
+                            ? unbuilt(view)
+                            : new Progress(
+                                    view, known.isBuilt(), known.lastToken(), known.partitions()));
+            if (known != null && hasReturned(known.view(), view, schema)) {
+                outdated.add(Objects.requireNonNull(view.view()).baseId());
+            }
+        }
+        outdated.forEach(this::again);
+        next();
+    }
+
+    private static boolean hasReturned(TableSchema before, TableSchema view, Schema schema) {
+        ViewSchema definition = view.view();
+        if (definition == null || view.columns().size() == before.columns().size()) {
+            return false;
+        }
+        TableSchema base = schema.table(definition.baseId());
+        if (base == null) {
+            return false;
+        }
+        for (ColumnSchema column : view.columns()) {
+            DroppedColumn dropped = base.dropped().get(column.name());
+            if (dropped != null
+                    && dropped.id() == column.id()
+                    && before.column(column.name()) == null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static Progress unbuilt(TableSchema view) {
+        return new Progress(view, false, Long.MIN_VALUE, 0);
+    }
+
+    private static List<TableSchema> views(Schema schema) {
+        List<TableSchema> views = new ArrayList<>();
+        for (KeyspaceSchema keyspace : schema.keyspaces().values()) {
+            if (!SchemaNames.isSystem(keyspace.name())) {
+                keyspace.tables().values().stream().filter(TableSchema::isView).forEach(views::add);
+            }
+        }
+        return views;
+    }
+
+    /// Begins anew with the views of a table that has got rows which nobody has written.
+    public synchronized void again(UUID base) {
+        boolean isAny = false;
+        for (Progress each : List.copyOf(all.values())) {
+            if (each.isOf(base)) {
+                isAny = true;
+                kept.remove(each.view().id());
+                all.put(each.view().id(), unbuilt(each.view()));
+                if (each.view().id().equals(current)) {
+                    isOutdated = true;
+                }
+            }
+        }
+        if (isAny) {
+            run(this::save);
+            next();
+        }
+    }
+
+    /// Of all views, by keyspace and name.
+    public synchronized List<Progress> progress() {
+        return List.copyOf(all.values());
+    }
+
+    // ---- One view after the other
+
+    private synchronized void next() {
+        if (isClosed || current != null) {
+            return;
+        }
+        for (Progress each : all.values()) {
+            if (!each.isBuilt()) {
+                current = each.view().id();
+                next = null;
+                isOutdated = false;
+                keptNanos = nanoTime.getAsLong();
+                run(this::begin);
+                return;
+            }
+        }
+    }
+
+    private void run(Runnable work) {
+        try {
+            executor.execute(() -> {
+                try {
+                    work.run();
+                } catch (RuntimeException e) {
+                    failed(e, work);
+                }
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The node is shutting down", e);
+        }
+    }
+
+    /// The one that is being built; null if it has gone, or the node ends. Then somebody else's turn begins.
+    private synchronized @Nullable Progress current() {
+        Progress progress = isClosed || current == null ? null : all.get(current);
+        if (progress == null) {
+            current = null;
+            next();
+        }
+        return progress;
+    }
+
+    private synchronized BaseRowSource source() {
+        return Objects.requireNonNull(source);
+    }
+
+    /// Writes that began before the view was there do not tell it of their rows: so these have to be in the table before
+    /// that is looked through.
+    private void begin() {
+        Progress progress = current();
+        if (progress != null) {
+            Callbacks.whenComplete(
+                    source().settle(progress.view()), (_, failure) -> goOn(failure, this::begin));
+        }
+    }
+
+    /// @param tried what is done again if it has failed
+    private void goOn(@Nullable Throwable failure, Runnable tried) {
+        if (failure == null) {
+            run(this::pass);
+        } else {
+            failed(failure, tried);
+        }
+    }
+
+    private void pass() {
+        Progress progress = current();
+        if (progress != null) {
+            Callbacks.whenComplete(
+                    source().tell(progress.view(), place(progress), schemaEpoch()),
+                    (told, failure) -> {
+                        if (failure == null) {
+                            passed(progress, told);
+                        } else {
+                            failed(failure, this::pass);
+                        }
+                    });
+        }
+    }
+
+    /// The first row that the view has not been told of.
+    private synchronized byte[] place(Progress progress) {
+        byte[] known = next;
+        if (known != null) {
+            return known;
+        }
+        long token = Math.min(progress.lastToken(), Long.MAX_VALUE - 1) + 1;
+        return ByteBuffer.allocate(Long.BYTES).putLong(token ^ Long.MIN_VALUE).array();
+    }
+
+    private synchronized long schemaEpoch() {
+        return schemaEpoch;
+    }
+
+    /// Notes how far the current one is, unless it has to start over.
+    ///
+    /// @param isDurable whether a loss of power does not change that
+    private synchronized boolean advance(
+            Progress now, byte @Nullable [] behind, boolean isDurable) {
+        if (isOutdated) {
+            isOutdated = false;
+            next = null;
+            return false;
+        }
+        next = behind;
+        all.computeIfPresent(
+                now.view().id(),
+                (_, known) ->
+                        new Progress(
+                                known.view(), now.isBuilt(), now.lastToken(), now.partitions()));
+        if (isDurable) {
+            UUID id = now.view().id();
+            kept.put(id, new Build(id, now.isBuilt(), now.lastToken(), now.partitions()));
+            keptNanos = nanoTime.getAsLong();
+        }
+        return true;
+    }
+
+    private void passed(Progress before, AttachedViews.Existing told) {
+        byte[] behind = told.next();
+        Progress now =
+                new Progress(
+                        before.view(),
+                        behind == null,
+                        behind == null ? Long.MAX_VALUE : RowKeys.token(behind, 0) - 1,
+                        before.partitions() + told.partitions());
+        boolean isKept = behind == null || nanoTime.getAsLong() - keptNanos() >= KEEP_NANOS;
+        if (!isKept) {
+            boolean _ = advance(now, behind, false);
+            run(this::pass);
+            return;
+        }
+        Callbacks.whenComplete(
+                source().keep(now.view()),
+                (_, failure) -> {
+                    if (failure == null) {
+                        run(() -> keep(now, behind));
+                    } else {
+                        failed(failure, this::pass);
+                    }
+                });
+    }
+
+    private synchronized long keptNanos() {
+        return keptNanos;
+    }
+
+    private void keep(Progress now, byte @Nullable [] behind) {
+        if (!advance(now, behind, true)) {
+            pass();
+            return;
+        }
+        save();
+        if (!now.isBuilt()) {
+            pass();
+            return;
+        }
+        LOG.info("Materialized view {} is built, from {} partitions", now.view(), now.partitions());
+        synchronized (this) {
+            current = null;
+            next();
+        }
+    }
+
+    private void save() {
+        synchronized (store) { // one after the other, and nobody else waits for the disk
+            try {
+                store.write(kept());
+            } catch (IOException e) {
+                LOG.warn(
+                        "Cannot save the progress of materialized view builds; a restart repeats the unsaved part",
+                        e);
+            }
+        }
+    }
+
+    private synchronized List<Build> kept() {
+        kept.keySet().retainAll(all.keySet());
+        return List.copyOf(kept.values());
+    }
+
+    /// @param tried what is done again later
+    private void failed(Throwable failure, Runnable tried) {
+        Progress progress = current();
+        if (progress != null) {
+            LOG.warn(
+                    "Building materialized view {} failed; retrying later",
+                    progress.view(),
+                    failure);
+            timer.after(RETRY_NANOS, () -> run(tried));
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+    }
+}

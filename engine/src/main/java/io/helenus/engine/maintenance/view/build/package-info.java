@@ -1,0 +1,17 @@
+/// Builds a new materialized view from the existing rows of its base table, in the background.
+///
+/// | class | job |
+/// |---|---|
+/// | `ViewBuilds` | runs the builds one at a time, and tracks their progress |
+/// | `BaseRowSource`, `LocalBaseRows` | write the view updates for the next local base rows |
+///
+/// Each node scans its own base rows in token order and writes their view updates as if the rows had just been written.
+/// New writes update the view from its creation on, and view updates are idempotent and commutative. Writes therefore never
+/// wait for a build, a build resumes after a restart, and repeating one is harmless. Progress is saved only after the view
+/// rows are durable.
+///
+/// The node passes each new schema to `ViewBuilds`; system tables and admin commands read its progress. Any thread.
+@NullMarked
+package io.helenus.engine.maintenance.view.build;
+
+import org.jspecify.annotations.NullMarked;

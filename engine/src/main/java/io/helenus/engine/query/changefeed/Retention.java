@@ -1,0 +1,52 @@
+package io.helenus.engine.query.changefeed;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.ChangeFeedOption;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/// Decides whether a feed still has all changes since some time.
+record Retention(TableSchema table, LongSupplier wallMicros) {
+    private ChangeFeedOption feed() {
+        return table.options().changeFeed();
+    }
+
+    /// Where `SINCE null` starts.
+    long startMicros() {
+        return feed().startMicros(wallMicros.getAsLong());
+    }
+
+    /// Before a page.
+    void requireRetained(long micros) {
+        require(micros, 0);
+    }
+
+    /// After reading: no replica can have purged a change since that time before it was read.
+    void requireNotPurged(long micros) {
+        require(micros, TimeUnit.SECONDS.toMicros(ChangeFeedOption.READ_SECONDS));
+    }
+
+    private void require(long micros, long marginMicros) {
+        if (micros < feed().oldestRetainedMicros(wallMicros.getAsLong() - marginMicros)) {
+            throw expired(micros);
+        }
+    }
+
+    CqlException expired(long micros) {
+        return CqlException.invalid(
+                ("Change feed position has expired: it is at %s, but table %s retains changes only"
+                                + " since %s (cdc ttl = %d s). Read the table again, or accept the"
+                                + " gap with SINCE null")
+                        .formatted(text(micros), table, text(startMicros()), feed().ttlSeconds()));
+    }
+
+    static String text(long micros) {
+        return Instant.EPOCH
+                .plus(micros, ChronoUnit.MICROS)
+                .truncatedTo(ChronoUnit.MILLIS)
+                .toString();
+    }
+}

@@ -1,0 +1,37 @@
+/// Plans and executes `SELECT … FROM CHANGES OF table SINCE …`. `tools/CHANGES.md` describes the result for users, and
+/// [io.helenus.engine.replication.changefeed.read] reads the changes.
+///
+/// | class | purpose |
+/// |---|---|
+/// | `ChangesPlan`, `SinceClause` | the bound statement |
+/// | `ChangeSelectors`, `ChangeFunction`, `ColumnFunction` | `operation()`, `position()` and the other functions |
+/// | `ChangeQueries` | the entry point: finds the start of a page and the horizon |
+/// | `ChangesPage` | reads the changes in between, and offers their rows to the page |
+/// | `ChangeDecoder` | splits a change into rows |
+/// | `ChangeRow`, `ChangedKey`, `ChangedCells` | one such row |
+/// | `FeedPosition`, `PositionWriter` | decode and encode positions |
+/// | `Retention` | turns an expired position into an error |
+///
+/// A plan is immutable and shared. A page runs on a virtual thread, never on an event loop. The select list, JSON,
+/// aggregates, limits and guardrails are those of any SELECT ([io.helenus.engine.query.select.SuppliedPage]).
+///
+/// # Position
+///
+/// A position names the first row that has not been returned. It says nothing about nodes or streams, so it is valid on
+/// every node, across ring changes and with any token restriction. Integers are big-endian.
+///
+/// | field | type | meaning |
+/// |---|---|---|
+/// | version | u8 | 1 |
+/// | table | i32 | hash of the table's id |
+/// | feed | i32 | hash of the log's id, which changes when the feed is enabled again |
+/// | change | i64, i64, i32 | the least [io.helenus.engine.storage.changefeed.ChangeId] to read, with the sign bits flipped |
+/// | row | i32 | how many rows of the change with that id have been returned |
+/// | checksum | u32 | CRC32C of all before |
+///
+/// The key in a paging state is a position with the first page's horizon (i64) instead of the checksum. So a result ends
+/// even if writes arrive faster than its pages are read.
+@NullMarked
+package io.helenus.engine.query.changefeed;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,125 @@
+package io.helenus.engine.query.guardrails;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.types.CollectionType;
+import io.helenus.engine.types.Elements;
+import io.helenus.engine.types.ListType;
+import io.helenus.engine.types.MapType;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Applies the guardrails to one request. A violated failure threshold throws an `Invalid` [CqlException];
+/// a violated warning threshold adds to [#warnings]. One thread at a time.
+public final class GuardrailCheck {
+    // Sizes are counted as in Cassandra, so that a threshold means the same in both.
+    private static final int CELL_BYTES = 20;
+    private static final int LIST_PATH_BYTES = 16;
+
+    /// A batch can violate a threshold with every one of its statements.
+    private static final int WARNINGS_MAX = 10;
+
+    private final Guardrails node;
+    private final GuardrailLimits limits;
+    private final String client;
+    private @Nullable List<String> warnings;
+
+    GuardrailCheck(Guardrails node, GuardrailLimits limits, String client) {
+        this.node = node;
+        this.limits = limits;
+        this.client = client;
+    }
+
+    /// A check with the same limits and without warnings, for another attempt.
+    GuardrailCheck again() {
+        return new GuardrailCheck(node, limits, client);
+    }
+
+    /// For the client, each once.
+    public List<String> warnings() {
+        return warnings == null ? List.of() : warnings;
+    }
+
+    public void require(Feature feature) {
+        if (limits.disabled().contains(feature)) {
+            throw failure(feature.label, feature.message);
+        }
+    }
+
+    /// @param subject the name of what is measured
+    public void threshold(Threshold guardrail, String subject, long value) {
+        GuardrailLimits.Bounds bounds = limits.thresholds().get(guardrail);
+        if (bounds == null) {
+            return;
+        }
+        if (guardrail.isViolated(value, bounds.fail())) {
+            throw failure(
+                    guardrail.label(), guardrail.message(true, subject, value, bounds.fail()));
+        }
+        if (guardrail.isViolated(value, bounds.warn())) {
+            warn(guardrail.label(), guardrail.message(false, subject, value, bounds.warn()));
+        }
+    }
+
+    public void readAt(ConsistencyLevel level) {
+        level("read", limits.reads(), level);
+    }
+
+    public void writeAt(ConsistencyLevel level) {
+        level("write", limits.writes(), level);
+    }
+
+    private void level(String kind, GuardrailLimits.Levels levels, ConsistencyLevel level) {
+        if (levels.disallowed().contains(level)) {
+            throw failure(
+                    kind + "_consistency_levels",
+                    "Provided values [%s] are not allowed for %s consistency levels (disallowed values are: %s)"
+                            .formatted(level, kind, levels.disallowed()));
+        }
+        if (levels.warned().contains(level)) {
+            warn(
+                    kind + "_consistency_levels",
+                    "Provided values [%s] are not recommended for %s consistency levels (warned values are: %s)"
+                            .formatted(level, kind, levels.warned()));
+        }
+    }
+
+    /// Checks a serialized value that is assigned or added to a column, if that is a collection.
+    public void value(ColumnSchema column, byte[] array, int offset, int length) {
+        if (!(column.type() instanceof CollectionType type)) {
+            return;
+        }
+        long items = Elements.count(array, offset, length);
+        threshold(Threshold.ITEMS_PER_COLLECTION, column.name(), items);
+        long bytes = CELL_BYTES + (long) length;
+        if (type.isMultiCell()) {
+            long lengths = Integer.BYTES * (1 + (type instanceof MapType ? 2 * items : items));
+            int perItem = CELL_BYTES + (type instanceof ListType ? LIST_PATH_BYTES : 0);
+            bytes = length - lengths + items * perItem;
+        }
+        threshold(Threshold.COLLECTION_SIZE, column.name(), bytes);
+    }
+
+    private void warn(String guardrail, String message) {
+        String text = violation(guardrail, message);
+        if (warnings == null) {
+            warnings = new ArrayList<>();
+        }
+        if (warnings.size() < WARNINGS_MAX && !warnings.contains(text)) {
+            warnings.add(text);
+            node.log(client, text);
+        }
+    }
+
+    private CqlException failure(String guardrail, String message) {
+        String text = violation(guardrail, message);
+        node.log(client, text);
+        return CqlException.invalid(text);
+    }
+
+    private static String violation(String guardrail, String message) {
+        return "Guardrail " + guardrail + " violated: " + message;
+    }
+}

@@ -1,0 +1,46 @@
+package io.helenus.engine.query.guardrails;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/// The configured guardrails. Immutable.
+///
+/// @param thresholds only those that are set
+/// @param settings the same values by setting name, as they would be written in `helenus.yaml`
+public record GuardrailLimits(
+        Map<Threshold, Bounds> thresholds,
+        Set<Feature> disabled,
+        Levels reads,
+        Levels writes,
+        Map<String, String> settings) {
+    public static final GuardrailLimits NONE =
+            new GuardrailLimits(Map.of(), Set.of(), Levels.NONE, Levels.NONE, Map.of());
+
+    /// Either may be [Threshold#NONE].
+    public record Bounds(long warn, long fail) {}
+
+    /// The consistency levels that cause a warning, and those that are refused.
+    public record Levels(List<ConsistencyLevel> warned, List<ConsistencyLevel> disallowed) {
+        static final Levels NONE = new Levels(List.of(), List.of());
+
+        public Levels {
+            warned = List.copyOf(warned);
+            disallowed = List.copyOf(disallowed);
+        }
+    }
+
+    public GuardrailLimits {
+        thresholds = Map.copyOf(thresholds);
+        disabled = Set.copyOf(disabled);
+        settings = Map.copyOf(settings);
+    }
+
+    boolean isEmpty() {
+        return thresholds.isEmpty()
+                && disabled.isEmpty()
+                && reads.equals(Levels.NONE)
+                && writes.equals(Levels.NONE);
+    }
+}

@@ -1,0 +1,52 @@
+package io.helenus.engine.query.guardrails;
+
+import io.helenus.engine.util.metrics.LineBudget;
+import io.helenus.engine.util.metrics.LogText;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The guardrails in force on a node. Any thread.
+public final class Guardrails {
+    private static final Logger LOG = LoggerFactory.getLogger(Guardrails.class);
+    private static final int LINES_PER_MINUTE = 10;
+    private static final int LOGGED_CHARS_MAX = 400;
+
+    private final LineBudget lines;
+    private GuardrailLimits limits; // guarded by this
+
+    /// Null while there is nothing to check, so that a request pays for one volatile read.
+    private volatile @Nullable GuardrailLimits active;
+
+    public Guardrails(GuardrailLimits limits, LongSupplier nanoTime) {
+        lines = new LineBudget(LINES_PER_MINUTE, nanoTime);
+        this.limits = limits;
+        active = limits.isEmpty() ? null : limits;
+    }
+
+    public synchronized GuardrailLimits limits() {
+        return limits;
+    }
+
+    /// Replaces the limits until the node stops. If `change` throws, they stay as they are.
+    public synchronized void update(UnaryOperator<GuardrailLimits> change) {
+        limits = change.apply(limits);
+        active = limits.isEmpty() ? null : limits;
+    }
+
+    /// The check for one request; null if no guardrail is configured.
+    ///
+    /// @param client its address, for the log
+    public @Nullable GuardrailCheck check(String client) {
+        GuardrailLimits current = active;
+        return current == null ? null : new GuardrailCheck(this, current, client);
+    }
+
+    void log(String client, String violation) {
+        if (lines.take()) {
+            LOG.warn("Request from {}: {}", client, LogText.line(violation, LOGGED_CHARS_MAX));
+        }
+    }
+}

@@ -1,0 +1,398 @@
+package io.helenus.engine.replication;
+
+import io.helenus.commitlog.CommitLogException;
+import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.batchlog.Batchlog;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.replication.changefeed.horizon.StampedWrites;
+import io.helenus.engine.replication.changefeed.read.ChangeReader;
+import io.helenus.engine.replication.hints.Hints;
+import io.helenus.engine.replication.paxos.ConditionalWrite;
+import io.helenus.engine.replication.paxos.PaxosRequest;
+import io.helenus.engine.replication.paxos.PaxosStatistics;
+import io.helenus.engine.replication.ratelimit.PartitionRateLimiter;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.ReadExecutor;
+import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.siblings.write.SiblingWrites;
+import io.helenus.engine.replication.sync.ReplicaSync;
+import io.helenus.engine.replication.transaction.Transactions;
+import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.engine.replication.write.TruncateRound;
+import io.helenus.engine.replication.write.WriteCompletion;
+import io.helenus.engine.storage.AttachedViews;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.StorageFullException;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.incarnation.EndedIncarnationException;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// The entry point from requests to data: routes each read and write to its protocol, and turns failures into client
+/// errors. Any thread; nothing blocks.
+public final class Coordinator {
+    private final StorageEngine storage;
+    private final CoordinatorEnvironment environment;
+    private final CoordinatorComponents parts;
+
+    public Coordinator(StorageEngine storage, CoordinatorEnvironment environment) {
+        this.storage = storage;
+        this.environment = environment;
+        parts = new CoordinatorComponents(storage, environment, this);
+    }
+
+    /// Starts to exchange requests with other nodes; before the messenger is started.
+    public void connect(Messenger messenger) {
+        parts.connect(messenger);
+    }
+
+    /// Finishes the logged batches and transactions that their coordinators have left. To be called every second or so;
+    /// does not wait.
+    public void finishBatches() {
+        parts.batchlog.look();
+        parts.transactions.recover();
+    }
+
+    public Batchlog batchlog() {
+        return parts.batchlog;
+    }
+
+    /// Gives others what this node keeps for them, as it is about to leave its cluster and has no clients any more.
+    ///
+    /// @return complete when nothing is left
+    public CompletionStage<Void> handOver(Hints hints) {
+        parts.hintSender.leave();
+        return new DecommissionHandover(
+                        parts.batchlog,
+                        hints,
+                        parts.calls,
+                        parts.barrier,
+                        environment.timer(),
+                        environment.nanoTime())
+                .begin();
+    }
+
+    /// Replays one hint; see [Hints.Delivery].
+    public void deliver(UUID host, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
+        parts.hintSender.deliver(host, payload, begunMillis, answer);
+    }
+
+    /// Tells a materialized view, or another follower, of the next rows that its table has on this node.
+    ///
+    /// @param from key of the first row, or what it begins with
+    /// @param schemaEpoch that other nodes have to know
+    /// @return what it was told, once this node has written it or keeps it for others
+    public CompletionStage<AttachedViews.Existing> tellFollower(
+            TableStore table, UUID follower, byte[] from, long schemaEpoch) {
+        return parts.baseTables.tell(table, follower, from, schemaEpoch);
+    }
+
+    public CoordinatorEnvironment environment() {
+        return environment;
+    }
+
+    /// The wall clock, which also decides whether this node may coordinate requests.
+    public ClockGuard clock() {
+        return environment.clock();
+    }
+
+    public ChangeReader changeReader() {
+        return parts.changeReader;
+    }
+
+    /// The times and horizons of change feeds.
+    public ChangeOrder changeOrder() {
+        return parts.changeOrder;
+    }
+
+    /// Writes new versions to tables with siblings.
+    public SiblingWrites siblings() {
+        return parts.siblings;
+    }
+
+    public PartitionRateLimiter rateLimiter() {
+        return parts.rateLimiter;
+    }
+
+    /// Where the rows of keyspaces are.
+    public ClusterReplicas replicas() {
+        return environment.replicas();
+    }
+
+    /// Gives nodes what they lack.
+    public ReplicaSync sync() {
+        return new ReplicaSync(
+                parts.calls, environment.replicas(), storage, parts.barrier, parts.changeOrder);
+    }
+
+    /// Creates a writer for one bulk-loaded file. Unlike the coordinator, it blocks.
+    ///
+    /// @param schemaEpoch that the replicas of the table's views must have
+    public CursorWriter newCursorWriter(TableStore table, long schemaEpoch) {
+        return new CursorWriter(parts.writes, environment.timer(), table, schemaEpoch);
+    }
+
+    /// For one thread.
+    public ReadExecutor newReads() {
+        return new ReadExecutor(storage.newReadContext(), parts.calls);
+    }
+
+    /// Whether a read that has failed on this node's own files can be served by other replicas. Damage is noted.
+    public boolean mayReadElsewhere(RuntimeException failure, ReplicatedTable table) {
+        if (failure instanceof CorruptSSTableException damage) {
+            storage.noteDamage(damage);
+        }
+        return !table.replicas().areHereOnly()
+                && table.replicas().required(ConsistencyLevel.ALL) > 1;
+    }
+
+    /// What a client is told of a read that met damage or a broken disk. Damage is noted.
+    public CqlException readFailed(RuntimeException failure, ConsistencyLevel consistency) {
+        if (failure instanceof CorruptSSTableException damage) {
+            storage.noteDamage(damage);
+        }
+        return parts.failures.ofRead(failure, consistency);
+    }
+
+    /// Writes a mutation of one partition.
+    ///
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean write(ReplicatedTable table, ByteWriter mutation, WriteCompletion end) {
+        if (StampedWrites.needsStamp(table, mutation)) {
+            return write(new MutationBatch().add(table, mutation), end);
+        }
+        end.with(parts.failures);
+        if (!table.replicas().areHereOnly()) {
+            return parts.replicatedWrites.write(table, mutation, end);
+        }
+        try {
+            if (!storage.mayWrite()) {
+                defer(new WriteBatch().add(table.store(), mutation), false, end);
+            } else if (parts.writes.write(table.store(), mutation, end) == WriteOutcome.APPLIED) {
+                return true;
+            }
+            return pending(List.of(table.replicas()), end);
+        } catch (CommitLogException | StorageFullException e) {
+            throw parts.failures.refused(e, end.consistency(), end.type());
+        }
+    }
+
+    /// Writes mutations of several partitions.
+    ///
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean write(MutationBatch batch, WriteCompletion end) {
+        end.with(parts.failures);
+        if (StampedWrites.needsStamp(batch)) {
+            return parts.changeOrder.writes().write(batch, end, this::write);
+        }
+        if (!batch.isHereOnly()) {
+            return end.type() == WriteType.BATCH
+                    ? parts.loggedBatches.write(batch, end)
+                    : parts.replicatedWrites.write(batch, end);
+        }
+        return writeAlone(batch, false, end);
+    }
+
+    /// Writes what was decided in a turn of the partition: nobody sees it before it survives a loss of power.
+    ///
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean writeDecided(MutationBatch batch, WriteCompletion end) {
+        end.with(parts.failures);
+        if (StampedWrites.needsStamp(batch)) {
+            return parts.changeOrder.writes().write(batch, end, this::writeDecided);
+        }
+        TableStore ended = batch.writes().firstEnded();
+        if (ended != null) { // the conditions may have been checked against the emptied table
+            throw parts.failures.refused(
+                    new EndedIncarnationException(ended.toString()), end.consistency(), end.type());
+        }
+        return writeAlone(batch, true, end);
+    }
+
+    /// Writes to keyspaces that have no other replica.
+    private boolean writeAlone(MutationBatch batch, boolean forced, WriteCompletion end) {
+        try {
+            if (!storage.mayWrite()) {
+                defer(batch.writes(), forced, end);
+            } else if (parts.writes.write(batch.writes(), forced, end) == WriteOutcome.APPLIED) {
+                return true;
+            }
+            return pending(batch.keyspaces(), end);
+        } catch (CommitLogException | StorageFullException e) {
+            throw parts.failures.refused(e, end.consistency(), end.type());
+        }
+    }
+
+    /// A write to the only replica may wait as long as storage needs. Once another node is joining, though, the write
+    /// timeout applies: that node may have streamed the range without the write.
+    ///
+    /// @return false, as the write is not done
+    private boolean pending(List<KeyspaceReplicas> keyspaces, WriteCompletion end) {
+        LongSupplier nanoTime = environment.nanoTime();
+        long deadline = nanoTime.getAsLong() + environment.timeouts().write().toNanos();
+        WriteCompletion _ =
+                end.expiresWhen(
+                        () -> !areHereOnly(keyspaces) && nanoTime.getAsLong() - deadline >= 0);
+        return false;
+    }
+
+    private static boolean areHereOnly(List<KeyspaceReplicas> keyspaces) {
+        for (KeyspaceReplicas keyspace : keyspaces) {
+            if (!keyspace.areHereOnly()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Writes when storage has caught up. Until then the request counts as in flight, so its client is
+    /// soon no longer read from.
+    ///
+    /// @param forced seen after its record has been forced
+    private void defer(WriteBatch borrowed, boolean forced, WriteCompletion end) {
+        parts.writes.enqueue(borrowed.copy(), forced, end);
+    }
+
+    /// Writes what additions to counters have become.
+    ///
+    /// @return whether it is done
+    boolean writeResolved(WriteBatch batch, WriteCompletion end) {
+        try {
+            if (!storage.mayWrite()) {
+                defer(batch, false, end);
+                return false;
+            }
+            WriteOutcome outcome =
+                    batch.count() == 1
+                            ? storage.write(
+                                    batch.table(0),
+                                    batch.array(0),
+                                    batch.offset(0),
+                                    batch.length(0),
+                                    end)
+                            : storage.write(batch, end);
+            return outcome == WriteOutcome.APPLIED;
+        } catch (CommitLogException | StorageFullException e) {
+            throw parts.failures.refused(e, end.consistency(), end.type());
+        }
+    }
+
+    /// Adds to counters of one partition.
+    ///
+    /// @param reads of this thread; not in use
+    /// @param increments a mutation with [io.helenus.engine.storage.mutation.MutationWriter#increments]
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean add(
+            ReadExecutor reads, ReplicatedTable table, ByteWriter increments, WriteCompletion end) {
+        if (!table.replicas().areHereOnly()) {
+            return parts.replicatedCounters.add(
+                    new MutationBatch().add(table, increments), end.with(parts.failures));
+        }
+        WriteBatch batch = reads.increments().of(table.store(), increments);
+        return parts.counters.add(reads, batch, this::writeResolved, end.with(parts.failures))
+                || pending(List.of(table.replicas()), end);
+    }
+
+    /// Adds to counters of several partitions. A batch may have deletions of counters, too.
+    ///
+    /// @param reads of this thread; not in use
+    /// @param end told if this returns false
+    /// @return whether it is done
+    public boolean add(ReadExecutor reads, MutationBatch increments, WriteCompletion end) {
+        if (!increments.isHereOnly()) {
+            return parts.replicatedCounters.add(increments, end.with(parts.failures));
+        }
+        return parts.counters.add(
+                        reads, increments.writes(), this::writeResolved, end.with(parts.failures))
+                || pending(increments.keyspaces(), end);
+    }
+
+    /// Truncates a table that has no incarnations: a system table, or any table below feature level 6. Does not wait.
+    public CompletionStage<?> truncate(ReplicatedTable table) {
+        return table.replicas().areHereOnly()
+                ? parts.writes.truncate(table.store())
+                : new TruncateRound(
+                                parts.calls, parts.writes, environment.replicas().others(), table)
+                        .begin();
+    }
+
+    /// The latest clock that a counter got from here, in microseconds since 1970.
+    public long latestCounterClock() {
+        return parts.counterClock.latest();
+    }
+
+    /// Has the clocks of counters go on after those of earlier lives.
+    public void startCounterClocksAfter(long micros) {
+        parts.counterClock.startAfter(micros);
+    }
+
+    /// Where several nodes have the rows, a conditional write is decided among them.
+    ///
+    /// @param partition token, length and key
+    /// @param rows by which it is decided; the replicas answer with them at once if they can
+    /// @param serial at which it is decided
+    /// @param commit at which it is written
+    /// @param loop that runs the caller, and goes on when replicas have answered; null to wait here until it is over
+    /// @throws CqlException.Unavailable if too few replicas are up for it; the write hears nothing then
+    public void decide(
+            ConditionalWrite write,
+            byte[] partition,
+            ReadCommand rows,
+            ConsistencyLevel serial,
+            ConsistencyLevel commit,
+            @Nullable Executor loop) {
+        PaxosRequest.Change change = new PaxosRequest.Change(write, rows.copy(), commit);
+        new PaxosRequest(parts.paxos, rows.table(), partition, serial, change, loop).begin();
+    }
+
+    /// Has a read at a serial level, which comes next, see all that was decided before.
+    ///
+    /// @param mayWait for other nodes; else this may throw
+    ///     [io.helenus.sstable.model.BlockNotCachedException]
+    public void finishDecided(ReadCommand command, ConsistencyLevel level, boolean mayWait) {
+        if (level.isSerial() && !command.table().replicas().areHereOnly()) {
+            parts.paxos.finish(command, level, mayWait);
+        }
+    }
+
+    /// Sends the requests to replicas, and holds their timeouts.
+    public ReplicaClient replicaClient() {
+        return parts.calls;
+    }
+
+    /// For writes that depend on what is there.
+    public PartitionLocks queues() {
+        return parts.queues;
+    }
+
+    /// The only way to the partitions of a table that [ReplicatedTable#isTransactional].
+    public Transactions transactions() {
+        return parts.transactions;
+    }
+
+    public PaxosStatistics paxosStatistics() {
+        return parts.paxos.statistics();
+    }
+}

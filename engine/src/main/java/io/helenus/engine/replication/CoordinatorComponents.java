@@ -1,0 +1,211 @@
+package io.helenus.engine.replication;
+
+import io.helenus.engine.cluster.clock.ClockProbe;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.replication.batchlog.BatchIds;
+import io.helenus.engine.replication.batchlog.Batchlog;
+import io.helenus.engine.replication.batchlog.LoggedBatchWriter;
+import io.helenus.engine.replication.changefeed.horizon.ChangeHold;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.replication.changefeed.read.ChangeReader;
+import io.helenus.engine.replication.counter.CounterLeader;
+import io.helenus.engine.replication.counter.ReplicatedCounterWrites;
+import io.helenus.engine.replication.hints.HintSender;
+import io.helenus.engine.replication.paxos.Ballots;
+import io.helenus.engine.replication.paxos.LwtHolds;
+import io.helenus.engine.replication.paxos.PaxosAcceptor;
+import io.helenus.engine.replication.paxos.PaxosRequests;
+import io.helenus.engine.replication.paxos.PaxosStatistics;
+import io.helenus.engine.replication.paxos.RegisterWatchList;
+import io.helenus.engine.replication.ratelimit.PartitionRateLimiter;
+import io.helenus.engine.replication.replica.CounterClock;
+import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.replica.ReplicaAdmission;
+import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.ReplicaServer;
+import io.helenus.engine.replication.replica.ReplicaWriter;
+import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.SpeculativeRetryTimer;
+import io.helenus.engine.replication.siblings.write.SiblingWrites;
+import io.helenus.engine.replication.sync.DurabilityBarrier;
+import io.helenus.engine.replication.transaction.Transactions;
+import io.helenus.engine.replication.view.update.BaseTableWriter;
+import io.helenus.engine.replication.view.update.ViewUpdateSender;
+import io.helenus.engine.replication.write.ReplayWriter;
+import io.helenus.engine.replication.write.ReplicatedWrites;
+import io.helenus.engine.storage.StorageEngine;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/// Creates and connects the replication protocols that a [Coordinator] routes requests to. The order of creation fixes
+/// the order of random draws, on which the seeds of the simulations depend. Any thread.
+final class CoordinatorComponents {
+    final ClientErrors failures;
+    final PartitionLocks queues;
+    final CounterClock counterClock;
+    final DurabilityBarrier barrier;
+    final CounterLeader counters;
+    final PartitionRateLimiter rateLimiter;
+    final BaseTableWriter baseTables;
+    final ReplicaWriter writes;
+    final ReplicaClient calls;
+    final HintSender hintSender;
+    final Batchlog batchlog;
+    final ReplicatedWrites replicatedWrites;
+    final ChangeOrder changeOrder;
+    final LoggedBatchWriter loggedBatches;
+    final ReplicatedCounterWrites replicatedCounters;
+    final SiblingWrites siblings;
+    final PaxosRequests paxos;
+    final Transactions transactions;
+    final ChangeReader changeReader;
+
+    private final StorageEngine storage;
+    private final CoordinatorEnvironment environment;
+    private final ReplicaReader reader;
+    private final ReplicaAdmission admission;
+    private final ReplicaServer server;
+
+    /// @param coordinator performs the reads of counter updates and the writes of siblings; not called before this
+    ///     constructor returns
+    CoordinatorComponents(
+            StorageEngine storage, CoordinatorEnvironment environment, Coordinator coordinator) {
+        this.storage = storage;
+        this.environment = environment;
+        LongSupplier nanoTime = environment.nanoTime();
+        LongSupplier wallMicros = environment.wallMicros();
+        RandomGenerator random = environment.random();
+        ClusterReplicas replicas = environment.replicas();
+        long writeNanos = environment.timeouts().write().toNanos();
+
+        // This node as a replica.
+        queues = environment.newLocks(environment.timeouts().write());
+        failures = new ClientErrors(environment.self());
+        counterClock = new CounterClock(environment.hostId(), wallMicros);
+        environment.clock().track(counterClock);
+        barrier = new DurabilityBarrier(storage, environment);
+        counters = newCounterLeader(coordinator);
+        rateLimiter = new PartitionRateLimiter(replicas::others, nanoTime, environment.timer());
+        reader = new ReplicaReader(storage, environment.readers());
+        baseTables = new BaseTableWriter(storage, environment);
+        admission =
+                new ReplicaAdmission(storage, environment.epochs(), nanoTime, environment.timer());
+        writes = new ReplicaWriter(storage, baseTables, admission, writeNanos);
+
+        // Replicated writes.
+        calls = newReplicaClient();
+        ReplayWriter replays = new ReplayWriter(calls, environment.tables(), wallMicros);
+        hintSender = new HintSender(storage, replicas, calls, replays, wallMicros, random);
+        batchlog =
+                new Batchlog(
+                        storage, writes, replays, 2 * writeNanos, nanoTime, environment.queued());
+        BatchIds batchIds = new BatchIds(wallMicros, random);
+        environment.clock().track(batchIds);
+        baseTables.passTo(
+                new ViewUpdateSender(storage, calls, batchlog, environment.tables(), batchIds),
+                batchlog,
+                batchIds);
+        replicatedWrites = new ReplicatedWrites(calls);
+        changeOrder = new ChangeOrder(storage, calls, environment);
+        loggedBatches = new LoggedBatchWriter(calls, batchlog, replicas, batchIds, random);
+        replicatedCounters =
+                new ReplicatedCounterWrites(
+                        calls, counters, replicatedWrites, environment.tables());
+        siblings = new SiblingWrites(storage, environment, calls, coordinator::write);
+
+        // Consensus and change feeds.
+        PaxosAcceptor acceptor = newAcceptor();
+        paxos = newPaxos(acceptor);
+        changeOrder.resolveWith(
+                ChangeHold.Kind.LWT, LwtHolds.resolver(paxos, environment.tables()));
+        transactions = new Transactions(storage, environment, paxos);
+        changeReader = new ChangeReader(storage, calls, changeOrder, environment.readers());
+        server = newServer(acceptor);
+    }
+
+    private CounterLeader newCounterLeader(Coordinator coordinator) {
+        // Counter tables have no LWTs, so a slow LWT need not hold up increments that share its
+        // lock stripe.
+        PartitionLocks locks = environment.newLocks(environment.timeouts().counterWrite());
+        return new CounterLeader(
+                coordinator::newReads,
+                coordinator::readFailed,
+                locks,
+                counterClock,
+                environment.queued());
+    }
+
+    private ReplicaClient newReplicaClient() {
+        return new ReplicaClient(
+                reader,
+                writes,
+                admission,
+                environment.epochs(),
+                environment.missed(),
+                environment.timeouts(),
+                failures,
+                environment.wallMicros(),
+                new SpeculativeRetryTimer(environment.nanoTime(), environment.timer()),
+                environment.random());
+    }
+
+    private PaxosAcceptor newAcceptor() {
+        return new PaxosAcceptor(
+                storage,
+                reader,
+                environment.newLocks(environment.timeouts().conditional()),
+                environment.readers(),
+                environment.clock(),
+                new RegisterWatchList(environment.nanoTime()));
+    }
+
+    private PaxosRequests newPaxos(PaxosAcceptor acceptor) {
+        return new PaxosRequests(
+                calls,
+                acceptor,
+                new Ballots(environment.wallMicros(), environment.random().nextLong()),
+                environment.nanoTime(),
+                environment.timer(),
+                environment.random(),
+                environment.queued(),
+                changeOrder,
+                new PaxosStatistics());
+    }
+
+    private ReplicaServer newServer(PaxosAcceptor acceptor) {
+        return new ReplicaServer(
+                storage,
+                admission,
+                writes,
+                reader,
+                new ReplicaServer.Protocols(
+                        replicatedCounters::serve,
+                        siblings::serve,
+                        request -> acceptor.ask(request.bytes(), request),
+                        request -> batchlog.take(request.bytes(), request),
+                        changeReader::serve),
+                environment.missed(),
+                environment.epochs(),
+                environment.nanoTime());
+    }
+
+    /// Registers the verbs of all protocols, and starts to compare clocks with the other nodes.
+    void connect(Messenger messenger) {
+        ClusterReplicas replicas = environment.replicas();
+        environment.scheduler().connect(messenger, replicas.peers()::live);
+        server.register(messenger);
+        calls.connect(messenger);
+        barrier.connect(messenger);
+        changeOrder.connect(messenger);
+        rateLimiter.connect(messenger);
+        ClockProbe.start(
+                environment.clock(),
+                replicas.peers(),
+                environment.epochs()::whenAt,
+                messenger,
+                environment.timer());
+    }
+}

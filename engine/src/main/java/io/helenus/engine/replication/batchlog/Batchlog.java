@@ -1,0 +1,333 @@
+package io.helenus.engine.replication.batchlog;
+
+import io.helenus.engine.replication.replica.ReplicaWriter;
+import io.helenus.engine.replication.replica.protocol.UnknownTableException;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.write.ReplayWriter;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Stores the batchlog entries of this node, and replays those that their coordinators do not remove in time. Any
+/// thread; only the executor of [#look] blocks.
+public final class Batchlog {
+    private static final Logger LOG = LoggerFactory.getLogger(Batchlog.class);
+
+    /// What could not be written is tried again after so long.
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    private static final long NEVER_NANOS = Long.MAX_VALUE / 2;
+
+    /// Of batches that are written between two looks.
+    private static final long BYTES_MAX = 1 << 20;
+
+    private static final byte[] PARTITION_START = {RowKeys.POSITION_PARTITION};
+    private static final byte[] PARTITION_END = {RowKeys.BOUND_AFTER};
+
+    private final StorageEngine storage;
+    private final ReplicaWriter writes;
+    private final ReplayWriter late;
+    private final long patienceNanos;
+    private final LongSupplier nanoTime;
+    private final Executor executor;
+
+    /// Those that are perhaps not written, each with the time by [#nanoTime] when their coordinators should have said
+    /// so: clocks of nodes differ. The table has them, too.
+    private final Map<UUID, Long> open = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean isLooking = new AtomicBoolean();
+
+    /// Those that are being written.
+    private final AtomicInteger underWay = new AtomicInteger();
+
+    private volatile boolean isLeaving;
+
+    /// When the table is asked which there are: at first, as an earlier life may have left some.
+    private volatile long scanNanos;
+
+    /// @param patienceNanos for which a coordinator has time to write a batch, and to say so
+    /// @param executor runs what has to wait for a disk
+    public Batchlog(
+            StorageEngine storage,
+            ReplicaWriter writes,
+            ReplayWriter late,
+            long patienceNanos,
+            LongSupplier nanoTime,
+            Executor executor) {
+        this.storage = storage;
+        this.writes = writes;
+        this.late = late;
+        this.patienceNanos = patienceNanos;
+        this.nanoTime = nanoTime;
+        this.executor = executor;
+        scanNanos = nanoTime.getAsLong();
+    }
+
+    /// Keeps a batch, or forgets it.
+    ///
+    /// @param message see [BatchlogEntry]
+    /// @param callback told in any case, perhaps within this call
+    public void take(byte[] message, WriteCallback callback) {
+        TableStore table = storage.table(BatchlogEntry.table());
+        UnaryOperator<WriteCallback> observer = UnaryOperator.identity();
+        WriteCallback end = callback;
+        try {
+            UUID id = BatchlogEntry.idIn(message);
+            if (table == null) {
+                throw new UnknownTableException(BatchlogEntry.table());
+            }
+            if (message[0] == BatchlogEntry.KEEP) {
+                observer = task -> new Keeping(id, task);
+            } else {
+                open.remove(id);
+                end = new Forgetting(callback);
+            }
+        } catch (RuntimeException e) {
+            callback.failed(e);
+            return;
+        }
+        writes.admit(new WriteBatch().add(table, message, 1, message.length - 1), observer, end);
+    }
+
+    /// Looks after a batch whose row this node has written along with something else.
+    public void keeps(UUID id) {
+        open.put(id, dueNanos());
+    }
+
+    /// Everybody has it.
+    public void isWritten(UUID id) {
+        open.remove(id);
+        forget(id);
+    }
+
+    /// Looks after a batch from when its row is there.
+    private final class Keeping implements WriteCallback {
+        private final UUID id;
+        private final WriteCallback callback;
+
+        Keeping(UUID id, WriteCallback callback) {
+            this.id = id;
+            this.callback = callback;
+        }
+
+        @Override
+        public void applied() {
+            open.put(id, dueNanos());
+            callback.applied();
+        }
+
+        @Override
+        public boolean isExpired() {
+            return callback.isExpired();
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            callback.failed(failure);
+        }
+    }
+
+    /// Looks again for a batch whose row could not be deleted, such as while a disk is full.
+    private final class Forgetting implements WriteCallback {
+        private final WriteCallback callback;
+
+        Forgetting(WriteCallback callback) {
+            this.callback = callback;
+        }
+
+        @Override
+        public void applied() {
+            callback.applied();
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            scanNanos = nanoTime.getAsLong() + RETRY_NANOS;
+            callback.failed(failure);
+        }
+    }
+
+    /// When the coordinator of a batch that comes now has had time for it, and to say so.
+    private long dueNanos() {
+        return nanoTime.getAsLong() + (isLeaving ? 0 : patienceNanos);
+    }
+
+    /// Writes all batches from now on, as this node is about to leave its cluster.
+    public void leave() {
+        isLeaving = true;
+        open.replaceAll((_, _) -> dueNanos());
+        scanNanos = nanoTime.getAsLong();
+    }
+
+    /// Whether no batch is left here. Asked after [#leave].
+    public boolean isEmpty() {
+        Set<UUID> stored = entries();
+        return stored != null && stored.isEmpty();
+    }
+
+    /// The ids of the stored batches; null while a scan or replay is pending, which leaves them uncertain.
+    public @Nullable Set<UUID> entries() {
+        Set<UUID> stored = Set.copyOf(open.keySet());
+        boolean isSettled =
+                !isLooking.get()
+                        && underWay.get() == 0
+                        && scanNanos - nanoTime.getAsLong() > RETRY_NANOS;
+        return isSettled ? stored : null;
+    }
+
+    /// Writes batches that should have been written long ago. To be called every second or so.
+    public void look() {
+        TableStore table = storage.table(BatchlogEntry.table());
+        long now = nanoTime.getAsLong();
+        if (table != null
+                && (scanNanos - now <= 0 || hasDue(now))
+                && isLooking.compareAndSet(false, true)) {
+            executor.execute(() -> {
+                try (ReadContext context = storage.newReadContext()) {
+                    replay(table, context, now);
+                } catch (RuntimeException e) {
+                    LOG.error(
+                            "Batchlog replay failed to read system.batches and will be retried", e);
+                    scanNanos = now + RETRY_NANOS;
+                } finally {
+                    isLooking.set(false);
+                }
+            });
+        }
+    }
+
+    private boolean hasDue(long now) {
+        for (long due : open.values()) {
+            if (due - now <= 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void replay(TableStore table, ReadContext context, long now) {
+        if (scanNanos - now <= 0) {
+            scanNanos = now + NEVER_NANOS;
+            scan(table, context);
+        }
+        long bytes = 0;
+        int count = 0;
+        for (Iterator<Map.Entry<UUID, Long>> all = open.entrySet().iterator();
+                bytes < BYTES_MAX && all.hasNext(); ) {
+            Map.Entry<UUID, Long> each = all.next();
+            if (each.getValue() - now <= 0) {
+                UUID id = each.getKey();
+                List<BatchlogEntry.Part> parts = read(table, context, id);
+                all.remove();
+                if (!parts.isEmpty()) {
+                    bytes += parts.stream().mapToLong(part -> part.mutation().length()).sum();
+                    count++;
+                    write(id, parts);
+                }
+            }
+        }
+        if (count > 0) {
+            LOG.info(
+                    "Batchlog replay: writing {} logged batches that their coordinators did not finish",
+                    count);
+        }
+    }
+
+    private void scan(TableStore table, ReadContext context) {
+        Long due = dueNanos();
+        byte[] start = new byte[RowKeys.TOKEN_BYTES];
+        try (ReadView view = table.read(context);
+                RowCursor cursor =
+                        view.cursor(start, 0, start.length, null, 0, 0, false, ReadMode.SCAN)) {
+            for (RowCursor.Kind kind = cursor.next();
+                    kind != RowCursor.Kind.END;
+                    kind = cursor.next()) {
+                if (kind == RowCursor.Kind.ROW) {
+                    open.putIfAbsent(
+                            BatchlogEntry.idOf(cursor.keyArray(), cursor.keyOffset()), due);
+                }
+            }
+        }
+    }
+
+    private static List<BatchlogEntry.Part> read(TableStore table, ReadContext context, UUID id) {
+        ByteWriter start = BatchlogEntry.partition(id).writeBytes(PARTITION_START);
+        ByteWriter end = BatchlogEntry.partition(id).writeBytes(PARTITION_END);
+        try (ReadView view = table.read(context);
+                RowCursor cursor =
+                        view.cursor(
+                                start.array(),
+                                0,
+                                start.length(),
+                                end.array(),
+                                0,
+                                end.length(),
+                                false,
+                                ReadMode.FILL)) {
+            return BatchlogEntry.read(cursor);
+        }
+    }
+
+    private void forget(UUID id) {
+        take(
+                BatchlogEntry.forget(id),
+                new WriteCallback() {
+                    @Override
+                    public void applied() {
+                        // it is gone
+                    }
+
+                    @Override
+                    public void failed(Throwable failure) {
+                        LOG.debug(
+                                "Failed to remove batchlog entry {}; it will be retried",
+                                id,
+                                failure);
+                    }
+                });
+    }
+
+    /// Has every replica have a batch, or a hint of it, before that is forgotten.
+    private void write(UUID id, List<BatchlogEntry.Part> parts) {
+        ByteWriter payload = WritePayload.begin(isLeaving);
+        for (BatchlogEntry.Part part : parts) {
+            ByteWriter mutation = part.mutation();
+            WritePayload.add(payload, part.table(), mutation.array(), 0, mutation.length());
+        }
+        underWay.incrementAndGet();
+        late.write(
+                ByteBuffer.wrap(payload.array(), 0, payload.length()),
+                BatchlogEntry.micros(id),
+                outcome -> {
+                    if (outcome == ReplayWriter.Outcome.NOT_YET) {
+                        scanNanos = nanoTime.getAsLong() + RETRY_NANOS;
+                    } else {
+                        forget(id);
+                    }
+                    underWay.decrementAndGet();
+                });
+    }
+}

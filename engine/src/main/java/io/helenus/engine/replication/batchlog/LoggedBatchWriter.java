@@ -1,0 +1,263 @@
+package io.helenus.engine.replication.batchlog;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
+import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.engine.replication.write.ReplicatedWrites;
+import io.helenus.engine.replication.write.WriteCompletion;
+import io.helenus.engine.replication.write.WriteGroup;
+import io.helenus.engine.replication.write.WriteRound;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Coordinates a logged batch over several partitions: stores it in the [Batchlog] of other nodes, writes it, and
+/// removes the entries. If this node dies in between, those nodes replay the batch. Any thread; nothing blocks.
+public final class LoggedBatchWriter {
+    private final ReplicaClient calls;
+    private final Batchlog here;
+    private final ClusterReplicas cluster;
+    private final BatchIds ids;
+    private final RandomGenerator random;
+
+    /// @param here keeps what no other can
+    /// @param random for any thread
+    public LoggedBatchWriter(
+            ReplicaClient calls,
+            Batchlog here,
+            ClusterReplicas cluster,
+            BatchIds ids,
+            RandomGenerator random) {
+        this.calls = calls;
+        this.here = here;
+        this.cluster = cluster;
+        this.ids = ids;
+        this.random = random;
+    }
+
+    /// @param end notified if this returns false
+    /// @return whether the batch is complete
+    /// @throws CqlException.Unavailable if no node can store the entry, or too few replicas are up
+    public boolean write(MutationBatch batch, WriteCompletion end) {
+        List<ReplicaNode> replicas = chooseReplicas(end.consistency(), Set.of());
+        if (replicas.isEmpty()) {
+            ConsistencyLevel wanted = ConsistencyLevel.TWO;
+            throw new CqlException.Unavailable(
+                    wanted.code(), 2, 0, "Cannot achieve consistency level " + wanted);
+        }
+        Logged logged = new Logged(ids.next(), replicas, batch, end);
+        logged.store(replicas);
+        return logged.together.isDone();
+    }
+
+    /// @param unreachable nodes that count as down, although the failure detector may not know yet
+    private List<ReplicaNode> chooseReplicas(ConsistencyLevel level, Set<Endpoint> unreachable) {
+        List<ReplicaNode> neighbours = cluster.neighbours();
+        List<ReplicaNode> replicas =
+                BatchlogReplicas.choose(neighbours, cluster.rack(), unreachable, random);
+        return replicas.isEmpty() && level == ConsistencyLevel.ANY
+                ? neighbours.stream().filter(ReplicaNode::isSelf).toList()
+                : replicas;
+    }
+
+    private final class Logged implements WriteRound.Listener {
+        final ReplicatedWrites.Together together;
+        private final UUID id;
+        private final byte[] entry;
+        private final ConsistencyLevel level;
+        private final List<WriteRound> rounds = new ArrayList<>();
+        private List<ReplicaNode> required; // guarded by this, as the rest
+        private final Map<Endpoint, ReplicaNode> contacted = new LinkedHashMap<>(4);
+        private final Set<Endpoint> stored = new HashSet<>(4);
+        private final Set<Endpoint> unreachable = new HashSet<>();
+        private boolean isStoringOver;
+        private int unsettled;
+        private boolean isWritten = true;
+
+        Logged(UUID id, List<ReplicaNode> replicas, MutationBatch batch, WriteCompletion end) {
+            this.id = id;
+            level = end.consistency();
+            required = replicas;
+            replicas.forEach(replica -> contacted.put(replica.endpoint(), replica));
+            List<WriteGroup> groups = WriteGroup.of(batch);
+            together = new ReplicatedWrites.Together(groups.size(), end);
+            unsettled = groups.size();
+            for (WriteGroup group : groups) {
+                rounds.add(group.round(calls, level, end.type(), 0, this));
+            }
+            entry = BatchlogEntry.keep(id, batch.writes());
+        }
+
+        void store(List<ReplicaNode> replicas) {
+            replicas.forEach(replica -> send(replica, entry));
+        }
+
+        private void send(ReplicaNode replica, byte[] message) {
+            Response response = new Response(replica);
+            if (replica.isSelf()) {
+                here.take(message, response);
+            } else {
+                calls.log(replica, ByteBuffer.wrap(message), response);
+            }
+        }
+
+        /// The response of one batchlog replica. It is ignored once storing is over.
+        private final class Response implements ResponseHandler, WriteCallback {
+            private final ReplicaNode replica;
+
+            Response(ReplicaNode replica) {
+                this.replica = replica;
+            }
+
+            @Override
+            public void applied() {
+                synchronized (Logged.this) {
+                    stored.add(replica.endpoint());
+                }
+                writeIfStored();
+            }
+
+            @Override
+            public void onResponse(Endpoint from, Message response) {
+                applied();
+            }
+
+            @Override
+            public void onFailure(Endpoint from, RequestFailure failure) {
+                // After a timeout no time is left for the batch itself.
+                if (failure.reason() == RequestFailure.Reason.TIMEOUT || !replace(replica)) {
+                    notStored(replica, ReplicaFailedException.of(failure));
+                }
+            }
+
+            @Override
+            public void failed(Throwable failure) {
+                notStored(replica, ReplicaFailedException.of(failure));
+            }
+        }
+
+        private void writeIfStored() {
+            synchronized (this) {
+                if (isStoringOver || acknowledged() < required.size()) {
+                    return;
+                }
+                isStoringOver = true;
+            }
+            rounds.forEach(WriteRound::begin);
+        }
+
+        private synchronized int acknowledged() {
+            int count = 0;
+            for (ReplicaNode replica : required) {
+                count += stored.contains(replica.endpoint()) ? 1 : 0;
+            }
+            return count;
+        }
+
+        /// Chooses the replicas again, as a batch would that began after the node was marked down. Otherwise every
+        /// restart of a node would fail the logged batches that are in flight, and one full disk most of them.
+        ///
+        /// @return false if no node is left to store the entry
+        private boolean replace(ReplicaNode lost) {
+            List<ReplicaNode> added = new ArrayList<>();
+            synchronized (this) {
+                unreachable.add(lost.endpoint());
+                if (isStoringOver || !isRequired(lost)) {
+                    return true;
+                }
+                List<ReplicaNode> chosen = chooseReplicas(level, unreachable);
+                if (chosen.isEmpty()) {
+                    return false;
+                }
+                required = chosen;
+                for (ReplicaNode replica : chosen) {
+                    if (contacted.putIfAbsent(replica.endpoint(), replica) == null) {
+                        added.add(replica);
+                    }
+                }
+            }
+            store(added);
+            writeIfStored();
+            return true;
+        }
+
+        private synchronized boolean isRequired(ReplicaNode replica) {
+            return required.stream().anyMatch(each -> each.endpoint().equals(replica.endpoint()));
+        }
+
+        /// This node then writes nothing. A replica that has stored the entry replays the whole batch later, so the
+        /// entries are not removed.
+        ///
+        /// @param failure null for a timeout
+        private void notStored(ReplicaNode replica, @Nullable RuntimeException failure) {
+            int received;
+            int wanted;
+            synchronized (this) {
+                if (isStoringOver) {
+                    return;
+                }
+                isStoringOver = true;
+                received = acknowledged();
+                wanted = required.size();
+            }
+            ConsistencyLevel logLevel = wanted == 1 ? ConsistencyLevel.ONE : ConsistencyLevel.TWO;
+            ClientErrors errors = calls.failures();
+            CqlException why =
+                    failure == null
+                            ? errors.writeTimeout(logLevel, WriteType.BATCH_LOG, received, wanted)
+                            : errors.writeFailure(
+                                    logLevel,
+                                    WriteType.BATCH_LOG,
+                                    received,
+                                    wanted,
+                                    Map.of(replica, failure));
+            rounds.forEach(_ -> together.failed(why));
+        }
+
+        /// A replica that misses this replays the batch, which changes nothing. `contacted` is final by now.
+        private void forget() {
+            byte[] message = BatchlogEntry.forget(id);
+            contacted.values().forEach(replica -> send(replica, message));
+        }
+
+        @Override
+        public void written() {
+            together.written();
+        }
+
+        @Override
+        public void failed(CqlException failure) {
+            together.failed(failure);
+        }
+
+        @Override
+        public void settled(boolean isEnough) {
+            together.settled(isEnough);
+            synchronized (this) {
+                isWritten &= isEnough;
+                if (--unsettled > 0 || !isWritten) {
+                    return;
+                }
+            }
+            forget();
+        }
+    }
+}

@@ -1,0 +1,35 @@
+/// Logged batches: the batchlog ensures that a batch over several partitions is eventually applied in full, even if its
+/// coordinator dies.
+///
+/// | class | purpose |
+/// |---|---|
+/// | `LoggedBatchWriter` | coordinates a logged batch |
+/// | `BatchlogReplicas` | chooses the nodes that store its entry |
+/// | `Batchlog` | stores entries on this node and replays the overdue ones |
+/// | `BatchlogEntry` | the row in `system.batches` and its message (formats in the class) |
+/// | `BatchIds` | generates time-based batch ids |
+///
+/// Called by `Coordinator`, by `ReplicaServer` for other coordinators, and by [io.helenus.engine.replication.view.update], which
+/// stores undelivered view updates here. Any thread may call, and no call blocks; replay reads the table on an
+/// executor.
+///
+/// # Writing a logged batch
+///
+/// 1. The coordinator stores the batch on two other live nodes of its data centre, in different racks if possible. It
+///    uses fewer nodes, or itself, if the data centre has no more. If one is unreachable or refuses the entry, it chooses
+///    again without that node.
+/// 2. When all of them have acknowledged, it sends the mutations as ordinary writes.
+/// 3. When every replica has acknowledged or has a hint, it removes the entries.
+///
+/// # Batchlog replay
+///
+/// A node checks its entries about once a second (`Batchlog.look`). It replays any entry that it has held for twice the
+/// write timeout, through `ReplayWriter`, to the current replicas. Replay keeps the original timestamps, so applying a
+/// batch twice is harmless. A failed replay is retried; an entry older than `gc_grace_seconds` is discarded.
+///
+/// The node removes a replayed entry only after the resulting hints are fsynced. Otherwise a power loss could leave the
+/// batch half applied. A decommissioning node replays all its entries at once.
+@NullMarked
+package io.helenus.engine.replication.batchlog;
+
+import org.jspecify.annotations.NullMarked;

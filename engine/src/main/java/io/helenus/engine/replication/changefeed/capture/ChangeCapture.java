@@ -1,0 +1,111 @@
+package io.helenus.engine.replication.changefeed.capture;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.engine.schema.options.ChangeFeedOption;
+import io.helenus.engine.storage.changefeed.ChangeKind;
+import io.helenus.engine.storage.changefeed.ChangeLogWriter;
+import io.helenus.engine.storage.changefeed.ChangeMark;
+import io.helenus.engine.storage.changefeed.ChangeMark.Details;
+import io.helenus.engine.storage.changefeed.ChangeStreams;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Appends unstamped change marks to the mutations of tables that have a change feed, and leaves the others alone.
+public final class ChangeCapture {
+    /// Left free in a commit log record, for its header and a Paxos commit marker with the longest partition key.
+    private static final int RECORD_RESERVE_BYTES = 66 << 10;
+
+    private ChangeCapture() {}
+
+    /// Marks the only mutation of a request to a table without images.
+    ///
+    /// @throws CqlException if the mutation and its change do not fit into a commit log record
+    public static void mark(ReplicatedTable table, ByteWriter mutation) {
+        if (table.changeFeed().isEnabled()) {
+            int deltaBytes = mutation.length();
+            ChangeMark.append(mutation, 0, Details.WRITE);
+            requireFits(
+                    table, (long) deltaBytes + mutation.length() + ChangeLogWriter.OVERHEAD_BYTES);
+        }
+    }
+
+    /// Marks the mutations of a request.
+    ///
+    /// @param reads opens the rows as they are before the request; called only for tables with images
+    /// @param nowSeconds decides which cells of the images have expired
+    /// @param transaction null if the request is none
+    /// @throws CqlException if a read fails, or if the mutations and their changes do not fit into a commit log record
+    public static void mark(
+            MutationBatch batch,
+            Function<ReadCommand, RowAccess> reads,
+            long nowSeconds,
+            @Nullable UUID transaction) {
+        int changes = 0;
+        for (int i = 0; i < batch.count(); i++) {
+            changes += batch.table(i).changeFeed().isEnabled() ? 1 : 0;
+        }
+        if (changes == 0) {
+            return;
+        }
+        long bytes = 0;
+        int index = 0;
+        for (int i = 0; i < batch.count(); i++) {
+            ReplicatedTable table = batch.table(i);
+            ByteWriter mutation = batch.mutation(i);
+            ChangeFeedOption feed = table.changeFeed();
+            bytes += mutation.length();
+            if (feed.isEnabled()) {
+                RowImages images =
+                        feed.hasImages()
+                                ? RowImages.read(table, mutation, reads, nowSeconds)
+                                : null;
+                Details details =
+                        new Details(
+                                ChangeKind.WRITE,
+                                transaction,
+                                changes,
+                                images != null && feed.preimage() ? images.before() : null,
+                                images != null && feed.postimage() ? images.after() : null);
+                ChangeMark.append(mutation, index++, details);
+                bytes += mutation.length() + ChangeLogWriter.OVERHEAD_BYTES;
+            }
+            requireFits(table, bytes);
+        }
+        batch.mutationsChanged();
+    }
+
+    /// A replica that could not write the record would fail every replay of a hint or an accepted Paxos proposal.
+    static void requireFits(ReplicatedTable table, long bytes) {
+        int recordBytes = table.store().engine().recordBytesMax();
+        int limit = recordBytes - Math.min(RECORD_RESERVE_BYTES, recordBytes / 8);
+        if (bytes > limit) {
+            throw CqlException.invalid(
+                    "The write to %s takes at least %d bytes with its copy and row images in the change feed, but the limit is %d"
+                            .formatted(table.store(), bytes, limit));
+        }
+    }
+
+    /// The mutations that record an event: one for each bucket, so that a consumer of any token range sees it. They have
+    /// the same index, so a consumer of several buckets sees it once. They name no column, so the incarnation serves as their epoch.
+    public static MutationBatch event(ReplicatedTable table, ChangeKind kind) {
+        MutationBatch batch = new MutationBatch();
+        for (int bucket = 0; bucket < ChangeStreams.BUCKETS; bucket++) {
+            long token = ChangeStreams.endOfBucket(bucket);
+            byte[] key = ChangeStreams.partitionKey(token);
+            ByteWriter mutation =
+                    new MutationWriter(new ByteWriter())
+                            .begin(table.incarnation(), token, key, 0, key.length)
+                            .finish();
+            ChangeMark.append(mutation, 0, Details.of(kind));
+            batch.add(table, mutation);
+        }
+        return batch;
+    }
+}

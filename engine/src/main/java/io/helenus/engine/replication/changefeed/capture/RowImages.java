@@ -1,0 +1,242 @@
+package io.helenus.engine.replication.changefeed.capture;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.MutationReader.Operation;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ElementView;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowCursor.Kind;
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReconciler;
+import io.helenus.sstable.model.RowView;
+import io.helenus.sstable.model.RowWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The rows that one mutation writes, before and after it. The image after is the stored row reconciled with the mutation,
+/// so a write with an old timestamp leaves it unchanged. Rows that only a range or partition deletion covers are not read,
+/// as their number has no bound, except in a table without clustering columns. One thread.
+final class RowImages {
+    /// The entries of one row by position, and the timestamp up to which a range deletion covers it.
+    private static final class Row {
+        final NavigableMap<byte[], byte[]> entries = new TreeMap<>(Arrays::compareUnsigned);
+        long deletedTo = RowCursor.NO_DELETION;
+    }
+
+    private final ReplicatedTable table;
+    private final ByteWriter mutation;
+    private final long nowSeconds;
+    private final NavigableMap<byte[], Row> stored = new TreeMap<>(Arrays::compareUnsigned);
+    private final MutationReader reader = new MutationReader();
+    private final RowReconciler reconciler = new RowReconciler();
+    private final ElementView element = new ElementView();
+    private final RowView view = new RowView();
+    private final ByteWriter scratch = new ByteWriter();
+    private long storedBytes;
+
+    private RowImages(ReplicatedTable table, ByteWriter mutation, long nowSeconds) {
+        this.table = table;
+        this.mutation = mutation;
+        this.nowSeconds = nowSeconds;
+    }
+
+    /// @return null if the mutation names no row
+    static @Nullable RowImages read(
+            ReplicatedTable table,
+            ByteWriter mutation,
+            Function<ReadCommand, RowAccess> reads,
+            long nowSeconds) {
+        RowImages images = new RowImages(table, mutation, nowSeconds);
+        images.findRows();
+        if (images.stored.isEmpty()) {
+            return null;
+        }
+        images.readRows(reads);
+        return images;
+    }
+
+    private MutationReader operations() {
+        return reader.wrap(mutation.array(), 0, mutation.length());
+    }
+
+    private void findRows() {
+        operations();
+        TableStore.ChangeLog log = table.store().changeLog();
+        if (log != null && log.hasOneRowPerPartition()) {
+            stored.put(new byte[] {RowKeys.ROW_END}, new Row());
+            return;
+        }
+        for (Operation each = reader.next(); each != Operation.END; each = reader.next()) {
+            if (each == Operation.ENTRY) {
+                stored.putIfAbsent(rowPosition(), new Row());
+            }
+        }
+    }
+
+    /// The position of the row that the reader's entry belongs to.
+    private byte[] rowPosition() {
+        byte[] array = reader.array();
+        int suffix =
+                ElementView.kind(array, reader.valueOffset()) == Kind.ROW
+                        ? 0
+                        : element.wrap(array, reader.valueOffset(), reader.valueLength())
+                                .suffixLength();
+        return copy(array, reader.positionOffset(), reader.positionLength() - suffix);
+    }
+
+    private static boolean isStatic(byte[] position) {
+        return position[0] == RowKeys.POSITION_STATIC;
+    }
+
+    private void readRows(Function<ReadCommand, RowAccess> reads) {
+        List<PositionRange> ranges = new ArrayList<>();
+        for (byte[] position : stored.keySet()) {
+            if (!isStatic(position)) {
+                ranges.add(PositionRange.row(position));
+            }
+        }
+        ReadCommand command = new ReadCommand();
+        command.partition(table, null, ranges, false)
+                .writeBytes(reader.array(), reader.partitionOffset(), reader.partitionLength());
+        try (RowAccess rows = reads.apply(command)) {
+            int range = 0;
+            for (Map.Entry<byte[], Row> row : stored.entrySet()) {
+                try (RowCursor cursor =
+                        isStatic(row.getKey()) ? rows.statics(0) : rows.range(0, range++)) {
+                    readRow(cursor, row.getValue());
+                }
+            }
+        }
+    }
+
+    private void readRow(RowCursor cursor, Row row) {
+        int prefix = reader.partitionLength();
+        for (Kind kind = cursor.next(); kind != Kind.END; kind = cursor.next()) {
+            if (kind != Kind.BOUNDARY) {
+                storedBytes += cursor.keyLength() - prefix + cursor.valueLength();
+                ChangeCapture.requireFits(
+                        table, storedBytes); // before a huge collection fills the heap
+                row.entries.put(
+                        copy(
+                                cursor.keyArray(),
+                                cursor.keyOffset() + prefix,
+                                cursor.keyLength() - prefix),
+                        copy(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength()));
+            }
+            row.deletedTo = Math.max(row.deletedTo, cursor.afterTimestamp());
+        }
+        row.deletedTo = Math.max(row.deletedTo, cursor.beforeTimestamp());
+    }
+
+    ByteWriter before() {
+        return encode(stored);
+    }
+
+    ByteWriter after() {
+        NavigableMap<byte[], Row> rows = new TreeMap<>(Arrays::compareUnsigned);
+        stored.forEach((position, old) -> {
+            Row row = new Row();
+            row.entries.putAll(old.entries);
+            row.deletedTo = old.deletedTo;
+            rows.put(position, row);
+        });
+        byte[] array = operations().array();
+        for (Operation each = reader.next(); each != Operation.END; each = reader.next()) {
+            if (each == Operation.ENTRY) {
+                rows.computeIfAbsent(rowPosition(), _ -> new Row())
+                        .entries
+                        .merge(
+                                copy(array, reader.positionOffset(), reader.positionLength()),
+                                copy(array, reader.valueOffset(), reader.valueLength()),
+                                this::reconcile);
+                continue;
+            }
+            byte[] start = copy(array, reader.startOffset(), reader.startLength());
+            byte[] end = copy(array, reader.endOffset(), reader.endLength());
+            for (Row row : rows.subMap(start, end).values()) {
+                row.deletedTo = Math.max(row.deletedTo, reader.timestamp());
+            }
+        }
+        return encode(rows);
+    }
+
+    private byte[] reconcile(byte[] left, byte[] right) {
+        reconciler.merge(left, 0, left.length, right, 0, right.length, scratch.clear());
+        return scratch.toArray();
+    }
+
+    private ByteWriter encode(NavigableMap<byte[], Row> rows) {
+        int partition = reader.partitionOffset();
+        MutationWriter image =
+                new MutationWriter()
+                        .begin(
+                                reader.schemaEpoch(),
+                                reader.token(),
+                                reader.array(),
+                                partition + RowKeys.PARTITION_KEY_OFFSET,
+                                reader.partitionLength() - RowKeys.PARTITION_KEY_OFFSET);
+        rows.values().forEach(row -> encodeLive(row, image));
+        return image.finish();
+    }
+
+    /// In position order a row's deletion precedes its elements, and a column's header precedes that column's elements.
+    private void encodeLive(Row row, MutationWriter image) {
+        long rowDeletedTo = row.deletedTo;
+        byte[] header = {};
+        long columnDeletedTo = RowCursor.NO_DELETION;
+        for (Map.Entry<byte[], byte[]> entry : row.entries.entrySet()) {
+            byte[] position = entry.getKey();
+            byte[] value = entry.getValue();
+            if (ElementView.kind(value, 0) == Kind.ROW) {
+                rowDeletedTo =
+                        Math.max(
+                                rowDeletedTo,
+                                view.wrap(value, 0, value.length).deletionTimestamp());
+                encodeLiveCells(position, value, rowDeletedTo, image);
+            } else if (element.wrap(value, 0, value.length).isColumnDeletion()) {
+                header = position;
+                columnDeletedTo = element.timestamp();
+            } else {
+                boolean isUnderHeader =
+                        RowKeys.startsWith(position, 0, position.length, header, 0, header.length);
+                long deletedTo =
+                        isUnderHeader ? Math.max(rowDeletedTo, columnDeletedTo) : rowDeletedTo;
+                if (element.timestamp() > deletedTo && element.cell().isLive(nowSeconds)) {
+                    image.entry(position, 0, position.length, value, 0, value.length);
+                }
+            }
+        }
+    }
+
+    private void encodeLiveCells(
+            byte[] position, byte[] value, long deletedTo, MutationWriter image) {
+        view.wrap(value, 0, value.length);
+        boolean isLive = view.isLivenessLive(nowSeconds) && view.timestamp() > deletedTo;
+        RowWriter live = new RowWriter().beginAs(scratch.clear(), value, view, isLive, false);
+        while (view.nextCell()) {
+            if (view.cell().timestamp() > deletedTo && view.cell().isLive(nowSeconds)) {
+                live.copy(value, view.cell());
+            }
+        }
+        live.end();
+        if (isLive || live.count() > 0) {
+            image.entry(position, 0, position.length, scratch.array(), 0, scratch.length());
+        }
+    }
+
+    private static byte[] copy(byte[] array, int offset, int length) {
+        return Arrays.copyOfRange(array, offset, offset + length);
+    }
+}

@@ -1,0 +1,245 @@
+package io.helenus.engine.replication.changefeed.horizon;
+
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.storage.StorageEngine;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/// The entry point of the package: gives changes their times, and tells readers up to which time a feed is final. Any
+/// thread; nothing blocks.
+public final class ChangeOrder {
+    /// Before every change.
+    public static final long NO_HORIZON = 0;
+
+    private static final long LAG_KEPT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /// A written partition of a table with a change feed.
+    public record Partition(ReplicatedTable table, long token) {}
+
+    private record Feed(UUID table, KeyspaceReplicas keyspace, ConsistencyLevel level) {}
+
+    private final ReplicaClient calls;
+    private final CoordinatorEnvironment environment;
+    private final long origin;
+    private final HorizonStatistics statistics = new HorizonStatistics();
+    private final ChangeClock clock;
+    private final Holds holds;
+    private final SnapshotFence snapshots;
+    private final HorizonReplica local;
+    private final HorizonMessages messages;
+    private final HorizonFinder.Shared shared;
+    private final StampedWrites writes;
+    private final Map<Feed, HorizonFinder> finders = new ConcurrentHashMap<>(); // in any order
+
+    public ChangeOrder(
+            StorageEngine storage, ReplicaClient calls, CoordinatorEnvironment environment) {
+        this.calls = calls;
+        this.environment = environment;
+        UUID host = environment.hostId();
+        origin = host.getMostSignificantBits() ^ Long.reverse(host.getLeastSignificantBits());
+        clock = new ChangeClock(environment.wallMicros());
+        HorizonRows rows = new HorizonRows(storage, calls.localWrites());
+        ClockLimit limit = new ClockLimit(rows);
+        holds = new Holds(rows, environment, statistics);
+        snapshots = new SnapshotFence(rows, clock, environment.nanoTime(), origin);
+        local = new HorizonReplica(clock, limit, holds, snapshots, environment);
+        messages = new HorizonMessages(local, environment.epochs());
+        ClockRounds clocks = new ClockRounds(clock, messages, calls);
+        shared = new HorizonFinder.Shared(clock, local, clocks, messages, environment);
+        writes = new StampedWrites(shared, limit, calls.failures(), origin);
+        calls.localWrites()
+                .fenceWith(
+                        new ReplicaFence(
+                                clock, limit, local, snapshots, environment.tables(), statistics));
+    }
+
+    public StampedWrites writes() {
+        return writes;
+    }
+
+    public void connect(Messenger messenger) {
+        messages.connect(messenger);
+    }
+
+    /// Finds a time up to which the table's acknowledged changes are final. While all nodes are up, it covers every
+    /// write that was acknowledged before this call. It completes within 0.6 s, if necessary with an earlier horizon or
+    /// [#NO_HORIZON], and fails with [CqlException.Unavailable] if a range has too few live replicas.
+    public CompletionStage<Long> horizon(ReplicatedTable table, ConsistencyLevel level) {
+        return finder(table, level).horizon();
+    }
+
+    /// Prepares a scan of the table. Once this has yielded true, every write that is or will be acknowledged is either on the
+    /// replicas that acknowledge it, or in the feed after the horizon. It yields false if too few replicas respond.
+    public CompletionStage<Boolean> fence(
+            ReplicatedTable table, ConsistencyLevel level, long horizon) {
+        UUID log = SnapshotFence.logOf(table);
+        if (table.replicas().areHereOnly()) {
+            snapshots.raiseAlone(log);
+            return CompletableFuture.completedStage(true);
+        }
+        return new FenceRound(messages, environment, finder(table, level).wholeRing())
+                .begin(log, horizon);
+    }
+
+    /// Whether the table has got a feed since a statement was bound to it, so that the statement's write has no change.
+    public static boolean predatesFeed(ReplicatedTable bound) {
+        return bound.store().changeLog() != null && !bound.changeFeed().isEnabled();
+    }
+
+    /// To be called before a write is acknowledged to its client.
+    ///
+    /// @param begunMicros by the wall clock
+    /// @throws CqlException if the write has no change, and a snapshot of the feed may have missed it
+    public void requireCaptured(
+            ReplicatedTable bound, ConsistencyLevel level, WriteType type, long begunMicros) {
+        ReplicatedTable current =
+                predatesFeed(bound) ? environment.tables().apply(bound.id()) : null;
+        if (current == null) {
+            return;
+        }
+        boolean isSlow =
+                TimeUnit.MICROSECONDS.toNanos(environment.wallMicros().getAsLong() - begunMicros)
+                        >= FenceRound.GRACE_NANOS;
+        boolean mayHaveMissedFence =
+                !bound.replicas().areHereOnly() && (isSlow || type == WriteType.CAS);
+        if (snapshots.isFenced(current) || mayHaveMissedFence) {
+            FencedWriteException failure = FencedWriteException.withoutChange();
+            throw type == WriteType.CAS
+                    ? calls.failures()
+                            .unknown(
+                                    level,
+                                    0,
+                                    bound.replicas().required(level),
+                                    Objects.requireNonNull(failure.getMessage()))
+                    : calls.failures().ofWrite(failure, level, type);
+        }
+    }
+
+    private HorizonFinder finder(ReplicatedTable table, ConsistencyLevel level) {
+        Feed feed = new Feed(table.id(), table.replicas(), level);
+        HorizonFinder finder = finders.get(feed);
+        if (finder == null) {
+            finders.keySet().removeIf(old -> environment.tables().apply(old.table()) == null);
+            finder =
+                    finders.computeIfAbsent(
+                            feed,
+                            _ -> new HorizonFinder(shared, table.id(), table.replicas(), level));
+        }
+        return finder;
+    }
+
+    /// The latest result of [#horizon] on this node, or [#NO_HORIZON]. Sends no request.
+    public long knownHorizon(ReplicatedTable table, ConsistencyLevel level) {
+        HorizonFinder finder = finders.get(new Feed(table.id(), table.replicas(), level));
+        return finder == null ? NO_HORIZON : finder.known();
+    }
+
+    /// Raises this replica's fence to a horizon. A replica must wait for this before it reads changes up to that horizon.
+    public CompletionStage<Void> close(long horizon) {
+        return local.close(horizon);
+    }
+
+    /// Reserves a change time that is later than every change of the partitions that a quorum has stored. Call it when
+    /// the resolver can already stop the operation, and no other write can be decided before it. The stage fails with a
+    /// [CqlException]; the operation must then write nothing.
+    ///
+    /// @param subject names the operation to the resolver of its kind
+    public CompletionStage<ChangeHold> hold(
+            List<Partition> partitions,
+            ConsistencyLevel level,
+            ChangeHold.Kind kind,
+            byte[] subject,
+            long timeoutNanos) {
+        return local.whenLoaded(() -> {
+            List<UUID> tables =
+                    partitions.stream().map(each -> each.table().id()).distinct().toList();
+            HoldEntry entry = new HoldEntry(new UUID(clock.issue(), origin), tables, kind, subject);
+            if (partitions.stream().allMatch(each -> each.table().replicas().areHereOnly())) {
+                return local.hold(entry)
+                        .thenApply(_ -> held(entry, () -> local.release(entry.id())));
+            }
+            Quorums quorums = new Quorums(level);
+            partitions.forEach(each -> quorums.add(each.table().replicas(), each.token(), false));
+            return holdOn(quorums, entry, timeoutNanos);
+        });
+    }
+
+    private CompletionStage<ChangeHold> holdOn(
+            Quorums quorums, HoldEntry entry, long timeoutNanos) {
+        CompletableFuture<ChangeHold> result = new CompletableFuture<>();
+        Map<ReplicaNode, CompletionStage<Long>> requests = new LinkedHashMap<>();
+        quorums.live()
+                .forEach(node -> requests.put(node, messages.hold(node, entry, timeoutNanos)));
+        Runnable release = // after each response, so that it cannot overtake the hold
+                () ->
+                        requests.forEach((node, request) ->
+                                Callbacks.whenComplete(
+                                        request, (_, _) -> messages.release(node, entry.id())));
+        QuorumRound.run(
+                clock,
+                quorums,
+                (node, waiter) ->
+                        Callbacks.whenComplete(
+                                Objects.requireNonNull(requests.get(node)),
+                                (time, failure) ->
+                                        waiter.ended(failure == null ? time : 0, failure)),
+                isMet -> {
+                    if (isMet) {
+                        result.complete(held(entry, release));
+                    } else {
+                        release.run();
+                        result.completeExceptionally(
+                                quorums.timeout(calls.failures(), WriteType.CAS));
+                    }
+                });
+        return result;
+    }
+
+    private ChangeHold held(HoldEntry entry, Runnable release) {
+        return new ChangeHold(clock.issue(), origin, release, () -> holds.resolve(entry));
+    }
+
+    /// Names the resolver of the holds that their coordinators do not release. It runs on a thread that may block.
+    public void resolveWith(ChangeHold.Kind kind, ChangeHold.Resolver resolver) {
+        holds.resolveWith(kind, resolver);
+    }
+
+    /// Adopts the clock and the holds of a node whose ranges this one is about to stream. Completes after an fsync.
+    public CompletionStage<Void> inherit(ReplicaNode source) {
+        return messages.state(source, calls.timeouts().range().toNanos())
+                .thenCompose(local::inherit);
+    }
+
+    /// The largest distance from the present of the horizons that this node has lately returned to consumers.
+    public long lagMicros() {
+        long sinceNanos = environment.nanoTime().getAsLong() - LAG_KEPT_NANOS;
+        return finders.values().stream()
+                .mapToLong(each -> each.lagMicros(sinceNanos))
+                .max()
+                .orElse(0);
+    }
+
+    /// The number of holds that this node has as a replica.
+    public int holds() {
+        return holds.count();
+    }
+
+    public HorizonStatistics statistics() {
+        return statistics;
+    }
+}

@@ -1,0 +1,115 @@
+package io.helenus.engine.replication.changefeed.horizon;
+
+import io.helenus.engine.error.Callbacks;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// A stored upper bound on the times that this node has issued, seen or closed. After a restart the clock and the fence
+/// begin there. It is raised a second ahead and in the background, so that few requests wait for it. Any thread.
+final class ClockLimit {
+    private static final long LEAD_MICROS = 1_000_000;
+
+    private final HorizonRows rows;
+    private final Bound written = new Bound(false);
+    private final Bound synced = new Bound(true);
+    private HorizonRows.Limit stored = new HorizonRows.Limit(0, 0); // guarded by this
+
+    ClockLimit(HorizonRows rows) {
+        this.rows = rows;
+    }
+
+    /// Reads the limit from disk. Blocks.
+    long load() {
+        HorizonRows.Limit limit = rows.readLimit();
+        synchronized (this) {
+            stored = limit;
+        }
+        return limit.time();
+    }
+
+    /// Makes the limit cover a time as durably as an ordinary write.
+    ///
+    /// @return null if it already does
+    @Nullable CompletionStage<Void> write(long time) {
+        return written.cover(time);
+    }
+
+    /// Makes the limit cover a time even after a power loss.
+    CompletionStage<Void> sync(long time) {
+        CompletionStage<Void> pending = synced.cover(time);
+        return pending == null ? CompletableFuture.completedStage(null) : pending;
+    }
+
+    /// The time up to which [#sync] needs no write.
+    long synced() {
+        return synced.covered;
+    }
+
+    /// The next write replaces a limit that a wrong clock has left.
+    synchronized void rewind(long time) {
+        stored = new HorizonRows.Limit(Math.min(stored.time(), time), stored.timestamp());
+        written.forget();
+        synced.forget();
+    }
+
+    private final class Bound {
+        private final boolean isSynced;
+        private volatile long covered; // written under the limit's lock, as the rest
+        private long raisedTo;
+        private @Nullable CompletableFuture<Void> raising;
+
+        Bound(boolean isSynced) {
+            this.isSynced = isSynced;
+        }
+
+        @Nullable CompletionStage<Void> cover(long time) {
+            if (time <= covered - LEAD_MICROS / 2) {
+                return null;
+            }
+            CompletionStage<Void> raised = raise(time);
+            return time <= covered ? null : raised;
+        }
+
+        private CompletionStage<Void> raise(long time) {
+            CompletableFuture<Void> raised;
+            HorizonRows.Limit next;
+            synchronized (ClockLimit.this) {
+                if (raising != null && time <= raisedTo) {
+                    return raising;
+                }
+                long limit = Math.max(stored.time(), time + LEAD_MICROS);
+                next = new HorizonRows.Limit(limit, Math.max(stored.timestamp() + 1, time));
+                stored = next;
+                raisedTo = limit;
+                raised = new CompletableFuture<>();
+                raising = raised;
+            }
+            Callbacks.whenComplete(
+                    rows.write(next, isSynced),
+                    (_, failure) -> ended(raised, next.time(), failure));
+            return raised;
+        }
+
+        private void ended(
+                CompletableFuture<Void> raised, long limit, @Nullable Throwable failure) {
+            synchronized (ClockLimit.this) {
+                if (limit == raisedTo) { // else a later write is in flight
+                    raising = null;
+                    covered = failure == null ? raisedTo : covered;
+                }
+            }
+            if (failure == null) {
+                raised.complete(null);
+            } else {
+                raised.completeExceptionally(failure);
+            }
+        }
+
+        void forget() {
+            covered = 0;
+            raisedTo = 0;
+            raising = null;
+        }
+    }
+}

@@ -1,0 +1,54 @@
+package io.helenus.engine.replication.changefeed.horizon;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/// A hold as a replica stores it. The package describes its format.
+///
+/// @param id a time that the coordinator issued before that of the held changes, and its origin
+/// @param subject names the LWT or transaction to the resolver of its kind
+@SuppressWarnings("ArrayRecordComponent") // entries are identified by their ids
+record HoldEntry(UUID id, List<UUID> tables, ChangeHold.Kind kind, byte[] subject) {
+    private static final int VERSION = 1;
+
+    /// The horizons of the tables stay at or below this time.
+    long floor() {
+        return id.getMostSignificantBits();
+    }
+
+    ByteWriter write(ByteWriter out) {
+        writeId(out.writeByte(VERSION), id).writeShort(tables.size());
+        tables.forEach(table -> writeId(out, table));
+        return out.writeByte(kind.ordinal()).writeInt(subject.length).writeBytes(subject);
+    }
+
+    /// @throws RuntimeException if the bytes are malformed
+    static HoldEntry read(ByteBuffer in) {
+        int version = in.get();
+        if (version != VERSION) {
+            throw new IllegalArgumentException(
+                    "A change feed hold has version %d, must be %d".formatted(version, VERSION));
+        }
+        UUID id = readId(in);
+        List<UUID> tables = new ArrayList<>();
+        for (int left = Short.toUnsignedInt(in.getShort()); left > 0; left--) {
+            tables.add(readId(in));
+        }
+        ChangeHold.Kind kind = ChangeHold.Kind.values()[in.get()];
+        int length = in.getInt();
+        byte[] subject = new byte[Math.min(length, in.remaining() + 1)]; // too long fails below
+        in.get(subject);
+        return new HoldEntry(id, tables, kind, subject);
+    }
+
+    static ByteWriter writeId(ByteWriter out, UUID id) {
+        return out.writeLong(id.getMostSignificantBits()).writeLong(id.getLeastSignificantBits());
+    }
+
+    static UUID readId(ByteBuffer in) {
+        return new UUID(in.getLong(), in.getLong());
+    }
+}

@@ -1,0 +1,189 @@
+package io.helenus.engine.replication.changefeed.horizon;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the horizon of one table at one consistency level; the package describes the steps. Any thread.
+final class HorizonFinder {
+    private static final int ROUNDS_MAX = 4;
+
+    /// A consumer waits no longer for a round, which stays well below the timeouts of drivers.
+    private static final long WAIT_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(600);
+
+    /// Lets a coordinator that only this node cannot reach finish its writes before they are fenced.
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /// The dependencies that all finders of a node share.
+    record Shared(
+            ChangeClock clock,
+            HorizonReplica local,
+            ClockRounds clocks,
+            HorizonMessages messages,
+            CoordinatorEnvironment environment) {}
+
+    private final Shared shared;
+    private final CoordinatorEnvironment environment;
+    private final UUID table;
+    private final KeyspaceReplicas keyspace;
+    private final ConsistencyLevel level;
+    private final SharedRounds rounds = new SharedRounds(ROUNDS_MAX, this::find);
+    private long known = ChangeOrder.NO_HORIZON; // guarded by this, as the next two
+    private long lagMicros;
+    private long askedNanos;
+
+    HorizonFinder(Shared shared, UUID table, KeyspaceReplicas keyspace, ConsistencyLevel level) {
+        this.shared = shared;
+        this.table = table;
+        this.keyspace = keyspace;
+        this.level = level;
+        environment = shared.environment();
+    }
+
+    CompletionStage<Long> horizon() {
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        rounds.await((found, failure) -> {
+            if (failure == null) {
+                result.complete(advance(found));
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+        if (!result.isDone()) {
+            environment
+                    .timer()
+                    .after(
+                            WAIT_NANOS_MAX,
+                            () -> {
+                                if (!result.isDone()) {
+                                    result.complete(advance(ChangeOrder.NO_HORIZON));
+                                }
+                            });
+        }
+        return result;
+    }
+
+    synchronized long known() {
+        return known > shared.clock().seen() ? ChangeOrder.NO_HORIZON : known; // it was rewound
+    }
+
+    private synchronized long advance(long found) {
+        long now = shared.clock().seen();
+        known = Math.max(found, known());
+        askedNanos = environment.nanoTime().getAsLong();
+        if (known != ChangeOrder.NO_HORIZON) {
+            lagMicros = Math.max(now, environment.clock().micros()) - known;
+        }
+        return known;
+    }
+
+    /// How far the latest horizon was behind the present when it was returned; 0 if that was before `sinceNanos`.
+    synchronized long lagMicros(long sinceNanos) {
+        return askedNanos - sinceNanos >= 0 ? lagMicros : 0;
+    }
+
+    /// Yields [ChangeOrder#NO_HORIZON] if too few replicas respond.
+    private CompletionStage<Long> find() {
+        return shared.local()
+                .whenLoaded(() -> {
+                    if (keyspace.areHereOnly()) {
+                        return shared.local().drainAlone(table);
+                    }
+                    CompletableFuture<Boolean> synced = new CompletableFuture<>();
+                    shared.clocks().run(wholeRing(), synced::complete);
+                    return synced.thenCompose(isMet ->
+                            isMet
+                                    ? new Drain(shared.clock().issue(), wholeRing()).begin()
+                                    : CompletableFuture.completedStage(ChangeOrder.NO_HORIZON));
+                });
+    }
+
+    /// @throws CqlException.Unavailable if a range has too few live replicas
+    Quorums wholeRing() {
+        ReplicaSet last =
+                keyspace.of(Long.MAX_VALUE); // another object if the ring changes meanwhile
+        Quorums quorums = new Quorums(level);
+        keyspace.segments((_, lastToken) -> quorums.add(keyspace, lastToken, false));
+        return keyspace.of(Long.MAX_VALUE) == last ? quorums : wholeRing();
+    }
+
+    /// Asks every node, as each may be a coordinator, how far it allows the horizon.
+    private final class Drain {
+        private final long proposed;
+        private final Quorums quorums;
+        private final CompletableFuture<Long> result = new CompletableFuture<>();
+        private long allowed; // guarded by this, as the rest
+        private int open;
+        private boolean isIncomplete;
+
+        Drain(long proposed, Quorums quorums) {
+            this.proposed = proposed;
+            this.quorums = quorums;
+            allowed = proposed;
+        }
+
+        CompletionStage<Long> begin() {
+            List<ReplicaNode> nodes = new ArrayList<>(environment.replicas().others());
+            boolean areSomeDown = nodes.removeIf(node -> !node.isUp());
+            ReplicaNode self = environment.replicas().node(environment.hostId());
+            if (self == null) { // it has left the cluster
+                return CompletableFuture.completedStage(ChangeOrder.NO_HORIZON);
+            }
+            nodes.add(self);
+            synchronized (this) {
+                open = nodes.size();
+                isIncomplete = areSomeDown;
+            }
+            long timeoutNanos = environment.timeouts().write().toNanos();
+            for (ReplicaNode node : nodes) {
+                Callbacks.whenComplete(
+                        shared.messages().drain(node, table, proposed, timeoutNanos),
+                        (time, failure) -> responded(node, time, failure));
+            }
+            return result;
+        }
+
+        private void responded(ReplicaNode node, @Nullable Long time, @Nullable Throwable failure) {
+            long horizon;
+            boolean needsGrace;
+            synchronized (this) {
+                if (time != null) {
+                    allowed = Math.min(allowed, time);
+                    boolean _ = quorums.count(node);
+                } else {
+                    isIncomplete = true;
+                    allowed = isOwnClockWrong(failure) ? ChangeOrder.NO_HORIZON : allowed;
+                }
+                if (--open > 0) {
+                    return;
+                }
+                horizon = quorums.areMet() ? allowed : ChangeOrder.NO_HORIZON;
+                needsGrace = isIncomplete;
+            }
+            if (needsGrace) {
+                environment.timer().after(GRACE_NANOS, () -> result.complete(horizon));
+            } else {
+                result.complete(horizon);
+            }
+        }
+
+        /// Otherwise a consumer at `ONE` could get a position in the future, and would skip all changes until then.
+        private boolean isOwnClockWrong(@Nullable Throwable failure) {
+            return failure != null
+                    && Callbacks.cause(failure) instanceof HorizonMessages.RequestFailedException e
+                    && e.isInFuture()
+                    && !environment.clock().isVerified();
+        }
+    }
+}

@@ -1,0 +1,244 @@
+package io.helenus.engine.replication.changefeed.horizon;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.placement.ClusterEpochs;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Carries the requests of the protocol to the [HorizonReplica] of this or another node. Any thread.
+final class HorizonMessages {
+    private static final int FAILED = 256;
+    private static final int IN_FUTURE = 257;
+
+    /// Another node has not served a request.
+    static final class RequestFailedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        final transient RequestFailure failure;
+
+        RequestFailedException(Endpoint node, RequestFailure failure) {
+            super("%s: %s".formatted(node, failure.text()), null, false, false);
+            this.failure = failure;
+        }
+
+        /// Whether the node has rejected the request's time as implausible.
+        boolean isInFuture() {
+            return failure.code() == IN_FUTURE;
+        }
+    }
+
+    private final HorizonReplica local;
+    private final ClusterEpochs epochs;
+    private volatile @Nullable Messenger messenger;
+
+    HorizonMessages(HorizonReplica local, ClusterEpochs epochs) {
+        this.local = local;
+        this.epochs = epochs;
+    }
+
+    void connect(Messenger messages) {
+        serve(messages, Verb.CHANGE_CLOCK, _ -> encoded(local.time()));
+        serve(
+                messages,
+                Verb.CHANGE_DRAIN,
+                in -> encoded(local.drain(HoldEntry.readId(in), in.getLong())));
+        serve(messages, Verb.CHANGE_STATE, _ -> local.state());
+        messages.register(
+                Verb.CHANGE_HOLD, (from, message) -> receiveHold(messages, from, message));
+        messages.register(
+                Verb.CHANGE_FENCE,
+                (from, message) ->
+                        respondAtEpoch(
+                                messages,
+                                from,
+                                message,
+                                in ->
+                                        local.fence(
+                                                        HoldEntry.readId(in),
+                                                        in.getLong(),
+                                                        message.epoch())
+                                                .thenApply(SnapshotFence.Response::encode)));
+        messenger = messages;
+    }
+
+    private void receiveHold(Messenger messages, Endpoint from, Message message) {
+        if (message.kind() == Message.Kind.ONE_WAY) {
+            local.release(HoldEntry.readId(message.payload()));
+            return;
+        }
+        respondAtEpoch(messages, from, message, in -> encoded(local.hold(HoldEntry.read(in))));
+    }
+
+    /// For requests that need the sender's schema: a hold's resolver would take an unknown table for a dropped one.
+    private void respondAtEpoch(
+            Messenger messages,
+            Endpoint from,
+            Message request,
+            Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
+        long epoch = request.epoch();
+        Runnable serve =
+                () ->
+                        respond(
+                                messages,
+                                from,
+                                request,
+                                in -> {
+                                    if (epoch > epochs.epoch()) {
+                                        throw new IllegalStateException(
+                                                "This node has not reached metadata epoch "
+                                                        + epoch);
+                                    }
+                                    return operation.apply(in);
+                                });
+        if (epoch > epochs.epoch()) {
+            epochs.whenAt(epoch, serve);
+        } else {
+            serve.run();
+        }
+    }
+
+    /// @see HorizonReplica#time
+    CompletionStage<Long> time(ReplicaNode node, long timeoutNanos) {
+        return requestTime(node, Verb.CHANGE_CLOCK, new ByteWriter(0), timeoutNanos);
+    }
+
+    /// @see HorizonReplica#drain
+    CompletionStage<Long> drain(ReplicaNode node, UUID table, long horizon, long timeoutNanos) {
+        if (node.isSelf()) {
+            return local.drain(table, horizon);
+        }
+        ByteWriter request = HoldEntry.writeId(new ByteWriter(), table).writeLong(horizon);
+        return requestTime(node, Verb.CHANGE_DRAIN, request, timeoutNanos);
+    }
+
+    /// @see HorizonReplica#hold
+    CompletionStage<Long> hold(ReplicaNode node, HoldEntry hold, long timeoutNanos) {
+        return node.isSelf()
+                ? local.hold(hold)
+                : requestTime(node, Verb.CHANGE_HOLD, hold.write(new ByteWriter()), timeoutNanos);
+    }
+
+    /// Whether the nodes run a release that serves [#fence].
+    boolean canFence(List<ReplicaNode> nodes) {
+        Messenger messages = messenger;
+        return messages == null
+                || nodes.stream()
+                        .allMatch(
+                                node -> messages.versionOf(node.endpoint()) >= MessagingVersion.V7);
+    }
+
+    /// @see HorizonReplica#fence
+    CompletionStage<SnapshotFence.Response> fence(
+            ReplicaNode node, UUID log, long horizon, long timeoutNanos) {
+        if (node.isSelf()) {
+            return local.fence(log, horizon, epochs.epoch());
+        }
+        ByteWriter request = HoldEntry.writeId(new ByteWriter(), log).writeLong(horizon);
+        return request(node, Verb.CHANGE_FENCE, request, timeoutNanos)
+                .thenApply(SnapshotFence.Response::decode);
+    }
+
+    void release(ReplicaNode node, UUID hold) {
+        Messenger messages = messenger;
+        if (node.isSelf()) {
+            local.release(hold);
+        } else if (messages != null) {
+            ByteWriter id = HoldEntry.writeId(new ByteWriter(), hold);
+            messages.send(node.endpoint(), Verb.CHANGE_HOLD, MessagingVersion.V6, buffer(id));
+        }
+    }
+
+    /// @see HorizonReplica#state
+    CompletionStage<ByteBuffer> state(ReplicaNode node, long timeoutNanos) {
+        return request(node, Verb.CHANGE_STATE, new ByteWriter(0), timeoutNanos);
+    }
+
+    private CompletionStage<Long> requestTime(
+            ReplicaNode node, Verb verb, ByteWriter payload, long timeoutNanos) {
+        return request(node, verb, payload, timeoutNanos).thenApply(ByteBuffer::getLong);
+    }
+
+    private CompletionStage<ByteBuffer> request(
+            ReplicaNode node, Verb verb, ByteWriter payload, long timeoutNanos) {
+        Messenger messages = messenger;
+        if (messages == null) {
+            return CompletableFuture.failedStage(
+                    new IllegalStateException("Internode messaging has not started yet"));
+        }
+        CompletableFuture<ByteBuffer> response = new CompletableFuture<>();
+        messages.request(
+                node.endpoint(),
+                verb,
+                verb == Verb.CHANGE_FENCE ? MessagingVersion.V7 : MessagingVersion.V6,
+                buffer(payload),
+                timeoutNanos,
+                new ResponseHandler() {
+                    @Override
+                    public void onResponse(Endpoint from, Message message) {
+                        response.complete(message.payload());
+                    }
+
+                    @Override
+                    public void onFailure(Endpoint from, RequestFailure failure) {
+                        response.completeExceptionally(new RequestFailedException(from, failure));
+                    }
+                });
+        return response;
+    }
+
+    private void serve(
+            Messenger messages,
+            Verb verb,
+            Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
+        messages.register(verb, (from, request) -> respond(messages, from, request, operation));
+    }
+
+    private void respond(
+            Messenger messages,
+            Endpoint from,
+            Message request,
+            Function<ByteBuffer, CompletionStage<ByteWriter>> operation) {
+        if (request.epoch() < epochs.oldestServed()) { // its quorums may be of former replicas
+            messages.fail(
+                    from,
+                    request,
+                    FAILED,
+                    "Coordinator %s is at metadata epoch %d, and token ranges have moved since"
+                            .formatted(from, request.epoch()));
+            return;
+        }
+        Callbacks.whenComplete(
+                CompletableFuture.completedStage(request.payload()).thenCompose(operation),
+                (response, failure) -> {
+                    if (failure == null) {
+                        messages.respond(from, request, buffer(response));
+                        return;
+                    }
+                    Throwable cause = Callbacks.cause(failure);
+                    int code = cause instanceof FutureChangeTimeException ? IN_FUTURE : FAILED;
+                    messages.fail(from, request, code, String.valueOf(cause.getMessage()));
+                });
+    }
+
+    private static CompletionStage<ByteWriter> encoded(CompletionStage<Long> time) {
+        return time.thenApply(value -> new ByteWriter(Long.BYTES).writeLong(value));
+    }
+
+    private static ByteBuffer buffer(ByteWriter bytes) {
+        return ByteBuffer.wrap(bytes.array(), 0, bytes.length());
+    }
+}

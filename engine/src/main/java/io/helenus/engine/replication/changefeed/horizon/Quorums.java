@@ -1,0 +1,153 @@
+package io.helenus.engine.replication.changefeed.horizon;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.SloppyQuorumSubstitutes;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.request.ClientErrors;
+import io.helenus.engine.replication.request.WriteType;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Counts responses until each of several replica sets has as many as a write at a consistency level needs, pending
+/// replicas included. Built by one thread; then any thread may count.
+final class Quorums {
+    private final class Quorum {
+        final KeyspaceReplicas keyspace;
+        final long token;
+        final ReplicaSet replicas;
+        final @Nullable String datacenter; // null for all that the level counts
+        final int required;
+        int received; // guarded by the quorums
+
+        Quorum(
+                KeyspaceReplicas keyspace,
+                long token,
+                ReplicaSet replicas,
+                @Nullable String datacenter,
+                int required) {
+            this.keyspace = keyspace;
+            this.token = token;
+            this.replicas = replicas;
+            this.datacenter = datacenter;
+            this.required = required;
+        }
+
+        boolean counts(ReplicaNode node) {
+            if (datacenter == null ? !level.counts(node) : !datacenter.equals(node.datacenter())) {
+                return false;
+            }
+            for (int i = 0; i < replicas.writes(); i++) {
+                if (replicas.write(i).equals(node)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+    }
+
+    private final ConsistencyLevel level;
+    private final List<Quorum> quorums = new ArrayList<>(1);
+    private final Set<ReplicaNode> live = new LinkedHashSet<>(8);
+    private int unmet; // guarded by this
+
+    Quorums(ConsistencyLevel level) {
+        this.level = level;
+    }
+
+    /// Adds the replicas of a token.
+    ///
+    /// @param isSloppy whether substitutes may stand in for replicas that are down; they are not waited for
+    /// @throws CqlException.Unavailable if too few replicas are up
+    void add(KeyspaceReplicas keyspace, long token, boolean isSloppy) {
+        ReplicaSet replicas = keyspace.of(token);
+        for (Quorum known : quorums) {
+            if (known.replicas == replicas && known.keyspace == keyspace) {
+                return;
+            }
+        }
+        SloppyQuorumSubstitutes substitutes =
+                isSloppy ? SloppyQuorumSubstitutes.of(replicas) : SloppyQuorumSubstitutes.NONE;
+        int required = keyspace.requireAliveForWrite(replicas, level, substitutes);
+        for (int i = 0; i < replicas.writes(); i++) {
+            if (replicas.write(i).isUp() && level.counts(replicas.write(i))) {
+                live.add(replicas.write(i));
+            }
+        }
+        Map<String, Integer> byDatacenter = keyspace.quorumsForWrite(replicas, level);
+        if (byDatacenter == null) {
+            add(new Quorum(keyspace, token, replicas, null, required), substitutes);
+        } else {
+            byDatacenter.forEach((datacenter, count) ->
+                    add(new Quorum(keyspace, token, replicas, datacenter, count), substitutes));
+        }
+    }
+
+    private synchronized void add(Quorum quorum, SloppyQuorumSubstitutes substitutes) {
+        if (substitutes != SloppyQuorumSubstitutes.NONE) {
+            int up = (int) live.stream().filter(quorum::counts).count();
+            quorum.received = Math.max(0, quorum.required - up);
+        }
+        quorums.add(quorum);
+        unmet += quorum.received < quorum.required ? 1 : 0;
+    }
+
+    /// The replicas that count and are up.
+    Set<ReplicaNode> live() {
+        return live;
+    }
+
+    /// Counts a node's response, which must be its only one.
+    ///
+    /// @return whether this response has met the last quorum
+    synchronized boolean count(ReplicaNode node) {
+        int before = unmet;
+        for (Quorum quorum : quorums) {
+            if (quorum.counts(node) && ++quorum.received == quorum.required) {
+                unmet--;
+            }
+        }
+        return before > 0 && unmet == 0;
+    }
+
+    synchronized boolean areMet() {
+        return unmet == 0;
+    }
+
+    /// Whether no other node has to respond.
+    synchronized boolean areMetByThisNode() {
+        for (Quorum quorum : quorums) {
+            int own = quorum.replicas.hasSelf() && quorum.counts(quorum.replicas.get(0)) ? 1 : 0;
+            if (quorum.received + own < quorum.required) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Whether the tokens still have the replicas that were counted.
+    boolean areCurrent() {
+        for (Quorum quorum : quorums) {
+            if (quorum.keyspace.of(quorum.token) != quorum.replicas) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// The client's error if the quorums are not met.
+    synchronized CqlException timeout(ClientErrors errors, WriteType type) {
+        Quorum lacking =
+                quorums.stream()
+                        .filter(quorum -> quorum.received < quorum.required)
+                        .findFirst()
+                        .orElseThrow();
+        return errors.writeTimeout(level, type, lacking.received, lacking.required);
+    }
+}

@@ -1,0 +1,177 @@
+package io.helenus.engine.replication.changefeed.horizon;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.replica.ChangeFence;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.changefeed.ChangeMark;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Advances the clock to the changes that this replica stores, and fails a client's write whose time is closed, or
+/// that has no change although a snapshot of its feed may have been taken.
+///
+/// The fence is checked after the write is visible, and a reader raises it before it reads. So either the reader finds the
+/// change or the write finds the fence, without a lock between them. Any thread.
+final class ReplicaFence implements ChangeFence {
+    private final ChangeClock clock;
+    private final ClockLimit limit;
+    private final HorizonReplica local;
+    private final SnapshotFence snapshots;
+    private final Function<UUID, @Nullable ReplicatedTable> tables;
+    private final HorizonStatistics statistics;
+
+    ReplicaFence(
+            ChangeClock clock,
+            ClockLimit limit,
+            HorizonReplica local,
+            SnapshotFence snapshots,
+            Function<UUID, @Nullable ReplicatedTable> tables,
+            HorizonStatistics statistics) {
+        this.clock = clock;
+        this.limit = limit;
+        this.local = local;
+        this.snapshots = snapshots;
+        this.tables = tables;
+        this.statistics = statistics;
+    }
+
+    @Override
+    public WriteCallback guard(WriteBatch batch, boolean isFenced, WriteCallback callback) {
+        long time = ChangeMark.UNSTAMPED;
+        long origin = SnapshotFence.NO_ORIGIN;
+        List<UUID> withoutChange = List.of();
+        for (int i = 0; i < batch.count(); i++) {
+            if (batch.table(i).changeLog() == null) {
+                continue;
+            }
+            int mark = ChangeMark.find(batch.array(i), batch.offset(i), batch.length(i));
+            if (mark != ChangeMark.NONE) { // the changes of one request have one time
+                time = ChangeMark.time(batch.array(i), mark);
+                origin = ChangeMark.origin(batch.array(i), mark);
+            } else {
+                withoutChange = withoutChange.isEmpty() ? new ArrayList<>() : withoutChange;
+                withoutChange.add(batch.table(i).name().id());
+            }
+        }
+        // A Paxos commit without a change has to wait for the stored state too: see `oldestEpoch`.
+        boolean isGuarded =
+                time != ChangeMark.UNSTAMPED
+                        || (!withoutChange.isEmpty() && (isFenced || !local.isLoaded()));
+        return isGuarded ? new Guarded(time, origin, withoutChange, isFenced, callback) : callback;
+    }
+
+    @Override
+    public long oldestEpoch() {
+        return snapshots.oldestEpoch();
+    }
+
+    private boolean hasSnapshot(UUID table) {
+        ReplicatedTable current = tables.apply(table);
+        return current != null && snapshots.isFenced(current);
+    }
+
+    private final class Guarded implements WriteCallback {
+        private final long time; // unstamped if the write has no change
+        private final long origin;
+        private final List<UUID> withoutChange;
+        private final boolean isFenced;
+        private final WriteCallback callback;
+
+        Guarded(
+                long time,
+                long origin,
+                List<UUID> withoutChange,
+                boolean isFenced,
+                WriteCallback callback) {
+            this.time = time;
+            this.origin = origin;
+            this.withoutChange = withoutChange;
+            this.isFenced = isFenced;
+            this.callback = callback;
+        }
+
+        @Override
+        public void applied() {
+            if (local.isLoaded()) {
+                observe();
+            } else {
+                after(local.loaded(), this::observe);
+            }
+        }
+
+        private void observe() {
+            if (isFenced
+                    && !withoutChange.isEmpty()
+                    && withoutChange.stream().anyMatch(ReplicaFence.this::hasSnapshot)) {
+                statistics.countFencedWrite();
+                callback.failed(FencedWriteException.withoutChange());
+                return;
+            }
+            if (time == ChangeMark.UNSTAMPED) {
+                callback.applied();
+                return;
+            }
+            try {
+                clock.observe(time);
+            } catch (FutureChangeTimeException e) {
+                end(e);
+                return;
+            }
+            CompletionStage<Void> stored = limit.write(time);
+            if (stored == null) {
+                checkFence();
+            } else {
+                after(stored, this::checkFence);
+            }
+        }
+
+        private void checkFence() {
+            if (isFenced) {
+                snapshots.stored(origin);
+            }
+            if (isFenced && clock.isClosed(time)) {
+                statistics.countFencedWrite();
+                callback.failed(FencedWriteException.behindHorizon());
+            } else {
+                callback.applied();
+            }
+        }
+
+        /// A hint or a Paxos commit would be repeated for ever.
+        private void end(FutureChangeTimeException failure) {
+            if (isFenced) {
+                callback.failed(failure);
+            } else {
+                callback.applied();
+            }
+        }
+
+        private void after(CompletionStage<Void> stage, Runnable next) {
+            Callbacks.whenComplete(
+                    stage,
+                    (_, failure) -> {
+                        if (failure == null) {
+                            next.run();
+                        } else {
+                            callback.failed(Callbacks.cause(failure));
+                        }
+                    });
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            callback.failed(failure);
+        }
+
+        @Override
+        public boolean isExpired() {
+            return callback.isExpired();
+        }
+    }
+}

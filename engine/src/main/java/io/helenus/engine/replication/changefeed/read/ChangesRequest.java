@@ -1,0 +1,52 @@
+package io.helenus.engine.replication.changefeed.read;
+
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.storage.changefeed.ChangeId;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/// The payload of `READ_CHANGES` (format: see the package).
+///
+/// @param log the id of the change log's table
+/// @param changesMax after which the response ends
+/// @param bytesMax which the response exceeds only for its first change
+/// @param streams the tokens of the streams to read
+record ChangesRequest(
+        UUID log, ChangeQuery query, int changesMax, int bytesMax, List<TokenSpan> streams) {
+    private static final int SPAN_BYTES = 2 * Long.BYTES;
+    private static final int HEADER_BYTES = 5 * Long.BYTES + SPAN_BYTES + 3 * Integer.BYTES;
+
+    ByteBuffer encode() {
+        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + SPAN_BYTES * streams.size());
+        out.putLong(log.getMostSignificantBits()).putLong(log.getLeastSignificantBits());
+        out.putLong(query.tokens().first()).putLong(query.tokens().last());
+        ChangeId from = query.from();
+        out.putLong(from.time()).putLong(from.origin()).putInt(from.index());
+        out.putLong(query.horizon()).putInt(changesMax).putInt(bytesMax);
+        streams.forEach(span -> out.putLong(span.first()).putLong(span.last()));
+        return out.flip();
+    }
+
+    /// @throws ReplicaFormatException if the payload has an impossible length
+    static ChangesRequest decode(byte[] payload) {
+        if (payload.length < HEADER_BYTES || (payload.length - HEADER_BYTES) % SPAN_BYTES != 0) {
+            throw new ReplicaFormatException(
+                    "Change feed request has an invalid length of %d bytes"
+                            .formatted(payload.length));
+        }
+        ByteBuffer in = ByteBuffer.wrap(payload);
+        UUID log = new UUID(in.getLong(), in.getLong());
+        TokenSpan tokens = new TokenSpan(in.getLong(), in.getLong());
+        ChangeId from = new ChangeId(in.getLong(), in.getLong(), in.getInt());
+        ChangeQuery query = new ChangeQuery(tokens, from, in.getLong());
+        int changesMax = in.getInt();
+        int bytesMax = in.getInt();
+        List<TokenSpan> streams = new ArrayList<>();
+        while (in.hasRemaining()) {
+            streams.add(new TokenSpan(in.getLong(), in.getLong()));
+        }
+        return new ChangesRequest(log, query, changesMax, bytesMax, streams);
+    }
+}

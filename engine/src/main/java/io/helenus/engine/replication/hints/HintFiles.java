@@ -1,0 +1,91 @@
+package io.helenus.engine.replication.hints;
+
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.sstable.file.BlockFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the hint files that earlier runs of the node have left in the hints directory. Stateless; does I/O.
+final class HintFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(HintFiles.class);
+
+    private HintFiles() {}
+
+    /// The files of each host, in their order. What has no readable header is put aside; what has none at all is
+    /// of a crash, and deleted.
+    ///
+    /// @throws io.helenus.engine.error.NewerVersionException if a later release wrote one of them
+    static Map<UUID, List<HintFile>> find(StorageFiles files, Path directory) throws IOException {
+        TreeMap<UUID, List<HintFile>> found = new TreeMap<>();
+        for (Path path : files.list(directory)) {
+            String text = String.valueOf(path.getFileName());
+            HintFile.Name name = HintFile.parse(text);
+            if (name != null) {
+                HintFile file = new HintFile(path, name.number(), 0, name.number());
+                if (check(files, file, name.host())) {
+                    found.computeIfAbsent(name.host(), _ -> new ArrayList<>()).add(file);
+                }
+            } else if (text.endsWith(HintFile.ENDING + HintFile.TAKEN)
+                    && !files.exists(HintFile.ofProgress(path))) {
+                files.delete(path);
+            }
+        }
+        found.values().forEach(each -> each.sort(Comparator.comparingLong(file -> file.number)));
+        return found;
+    }
+
+    /// Whether it can be read.
+    private static boolean check(StorageFiles files, HintFile file, UUID host) throws IOException {
+        try (HintReader reader = HintReader.open(files, file, host, new HintCounts());
+                BlockFile last = files.openToAppend(file.path)) {
+            last.force(); // a process that was killed has not
+            file.bytes = reader.size();
+            file.writtenMillis = Math.max(file.writtenMillis, files.lastModifiedMillis(file.path));
+            return true;
+        } catch (DamagedHintsException e) {
+            if (e.isEmpty()) {
+                files.delete(file.path);
+            } else {
+                setAside(files, file, e);
+            }
+            return false;
+        }
+    }
+
+    static void setAside(StorageFiles files, HintFile file, DamagedHintsException why) {
+        LOG.error(
+                "{}. The file's hints are lost; renaming it to {}",
+                why.getMessage(),
+                file.damaged());
+        try {
+            files.move(file.path, file.damaged());
+            files.delete(file.progress());
+        } catch (IOException e) {
+            LOG.warn("Failed to rename damaged hint file {}: {}", file.path, e.toString());
+        }
+    }
+
+    /// Finds out how many hints a file has, and when the last of them expires.
+    /// Damage is counted when the hints are delivered.
+    static void explore(StorageFiles files, HintFile file, UUID host) throws IOException {
+        try (HintReader reader = HintReader.open(files, file, host, new HintCounts())) {
+            int hints = 0;
+            long expires = 0;
+            for (HintReader.Hint hint = reader.next(); hint != null; hint = reader.next()) {
+                hints++;
+                expires = Math.max(expires, hint.expiresAtSeconds());
+            }
+            file.hints = hints;
+            file.expiresAtSeconds = expires;
+            file.isKnown = true;
+        }
+    }
+}

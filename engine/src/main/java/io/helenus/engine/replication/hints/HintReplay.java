@@ -1,0 +1,254 @@
+package io.helenus.engine.replication.hints;
+
+import io.helenus.engine.cluster.messaging.LogLimiter;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Replays to one host the hints that existed when the replay began, oldest first: it sends a page, waits for all
+/// responses, saves its position, and pauses as the throttle requires. Confined to the owner executor.
+final class HintReplay {
+    private static final Logger LOG = LoggerFactory.getLogger(HintReplay.class);
+    private static final int HINTS_MAX = 1024;
+    private static final int FIRST_LEFT_MAX = 10; // then the hint is to blame, not the host
+    private static final long BYTES_MIN = 1 << 10;
+    private static final long BYTES_MAX = 1 << 20;
+    private static final int PAGES_A_SECOND = 8;
+    private static final double SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    /// What a replay needs of the hints that it is a part of.
+    ///
+    /// @param mayGoOn asked before each page
+    /// @param bytesPerSecond that may be sent; 0 for no limit
+    /// @param later runs something on the owner after so many nanoseconds, 0 for as soon as possible
+    record Context(
+            HintsEnvironment environment,
+            HintCounts counts,
+            LogLimiter limiter,
+            Hints.Delivery delivery,
+            BooleanSupplier mayGoOn,
+            LongSupplier bytesPerSecond,
+            Later later) {}
+
+    /// A timer whose actions run on the owner.
+    @FunctionalInterface
+    interface Later {
+        void run(long delayNanos, Runnable action);
+    }
+
+    /// Hears once that it is over.
+    @FunctionalInterface
+    interface End {
+        /// @param all whether the host has everything, or somebody wanted the end
+        void ended(boolean all);
+    }
+
+    private final HostHints host;
+    private final Context context;
+    private final End end;
+    private final long lastNumber; // of the files that were there
+    private @Nullable HintFile file;
+    private @Nullable HintReader reader;
+    private @Nullable HintProgress progress;
+    private boolean isCancelled;
+    private long delivered;
+
+    HintReplay(HostHints host, Context context, End end) {
+        this.host = host;
+        this.context = context;
+        this.end = end;
+        host.log.finishFile();
+        lastNumber = host.log.lastNumber();
+    }
+
+    /// Ends it after what is under way, if anything.
+    void cancel() {
+        isCancelled = true;
+        close();
+    }
+
+    /// Sends the next page, or finds that there is none.
+    void run() {
+        if (isCancelled || !context.mayGoOn().getAsBoolean()) {
+            finish(true);
+            return;
+        }
+        try {
+            HintPage page = nextPage();
+            if (page == null) {
+                finish(true);
+                return;
+            }
+            long began = context.environment().nanoTime().getAsLong();
+            page.send(
+                    host.host,
+                    context.delivery(),
+                    () -> context.later().run(0, () -> answered(page, began)));
+        } catch (IOException e) {
+            LOG.error(
+                    "Hint replay to host {} failed to read a file and will be retried: {}",
+                    host.host,
+                    e.toString());
+            finish(false);
+        } catch (RuntimeException e) {
+            LOG.error("Hint replay to host {} failed and will be retried", host.host, e);
+            finish(false);
+        }
+    }
+
+    /// Null if there is nothing left.
+    private @Nullable HintPage nextPage() throws IOException {
+        for (HintFile first = host.log.first();
+                first != null && first.number <= lastNumber;
+                first = host.log.first()) {
+            HintReader open = open(first);
+            HintPage page = open == null ? null : fill(open);
+            if (page != null) {
+                return page;
+            }
+            close();
+            host.log.delete(first);
+            host.publish();
+        }
+        return null;
+    }
+
+    /// Null if there is no hint in it.
+    private @Nullable HintReader open(HintFile from) throws IOException {
+        HintReader open = reader;
+        if (open != null && from == file) {
+            return open;
+        }
+        close();
+        file = from;
+        try {
+            open =
+                    HintReader.open(
+                            context.environment().files(), from, host.host, context.counts());
+        } catch (DamagedHintsException e) {
+            host.log.setAside(from, e);
+            return null;
+        }
+        reader = open;
+        progress = openProgress(from, open);
+        return open;
+    }
+
+    /// Without it, all is delivered again.
+    private @Nullable HintProgress openProgress(HintFile of, HintReader open) {
+        try {
+            HintProgress made =
+                    HintProgress.open(context.environment().files(), of.progress(), open.format());
+            open.seek(Math.max(open.position(), made.position()));
+            return made;
+        } catch (IOException e) {
+            LOG.warn(
+                    "Failed to open hint progress file {}; replaying from the start: {}",
+                    of.progress(),
+                    e.toString());
+            return null;
+        }
+    }
+
+    /// Null at the end of the file.
+    private @Nullable HintPage fill(HintReader from) throws IOException {
+        long rate = context.bytesPerSecond().getAsLong();
+        long bytesMax =
+                rate == 0 ? BYTES_MAX : Math.clamp(rate / PAGES_A_SECOND, BYTES_MIN, BYTES_MAX);
+        long nowSeconds = TimeUnit.MILLISECONDS.toSeconds(context.environment().wallMillis());
+        HintPage page = new HintPage();
+        while (page.size() < HINTS_MAX && page.bytes() < bytesMax) {
+            HintReader.Hint hint = from.next();
+            if (hint == null) {
+                break;
+            }
+            if (hint.expiresAtSeconds() <= nowSeconds) {
+                context.counts().expired.increment();
+            } else {
+                page.add(hint);
+            }
+        }
+        return page.size() == 0 ? null : page;
+    }
+
+    private void answered(HintPage page, long beganNanos) {
+        int done = page.done();
+        int refused = page.refused(done);
+        if (done == 0 && page.isAnyTaken() && ++host.firstLeft >= FIRST_LEFT_MAX) {
+            LOG.error(
+                    "Dropping a hint that host {} failed to acknowledge in {} attempts, while it acknowledged later hints",
+                    host.host,
+                    host.firstLeft);
+            done = 1;
+            refused = 1;
+        }
+        host.firstLeft = done == 0 ? host.firstLeft : 0;
+        delivered += done - refused;
+        context.counts().delivered.add(done - refused);
+        context.counts().refused.add(refused);
+        String refusal = page.refusal();
+        if (refusal != null && context.limiter().permits("refused " + host.host)) {
+            LOG.warn(
+                    "Dropping {} hints that host {} permanently refused: {}",
+                    refused,
+                    host.host,
+                    refusal);
+        }
+        HintReader open = reader;
+        if (isCancelled || open == null) {
+            finish(true);
+            return;
+        }
+        boolean all = done == page.size();
+        save(all ? open.position() : page.position(done));
+        if (!all) {
+            finish(false);
+            return;
+        }
+        long rate = context.bytesPerSecond().getAsLong();
+        long due = rate == 0 ? 0 : (long) (page.bytes() * SECOND_NANOS / rate);
+        long passed = context.environment().nanoTime().getAsLong() - beganNanos;
+        context.later().run(Math.max(0, due - passed), this::run);
+    }
+
+    private void save(long position) {
+        HintProgress open = progress;
+        if (open != null) {
+            try {
+                open.save(position);
+            } catch (IOException e) {
+                LOG.debug("Failed to save the hint replay position for host {}", host.host, e);
+            }
+        }
+    }
+
+    private void finish(boolean all) {
+        close();
+        if (delivered > 0) {
+            LOG.info(
+                    "Delivered {} hints to {}{}",
+                    delivered,
+                    host.host,
+                    host.log.isEmpty() ? "" : "; more are pending");
+        }
+        end.ended(all);
+    }
+
+    private void close() {
+        HintReader open = reader;
+        HintProgress noted = progress;
+        reader = null;
+        progress = null;
+        file = null;
+        try (open;
+                noted) {
+            // both
+        } catch (IOException e) {
+            LOG.debug("Failed to close a hint file", e);
+        }
+    }
+}

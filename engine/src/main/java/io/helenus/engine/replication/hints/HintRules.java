@@ -1,0 +1,107 @@
+package io.helenus.engine.replication.hints;
+
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/// The run-time settings of hinted handoff: which hints are stored, and how fast they are replayed. An operator may
+/// change them while the node runs; a restart restores the configured values. Any thread.
+public final class HintRules {
+    private final long hostBytesMax;
+    private volatile boolean enabled;
+    private volatile boolean paused;
+    private volatile long windowMillis;
+    private volatile long throttleBytes;
+    private volatile Set<String> disabledDatacenters;
+
+    HintRules(HintsOptions options) {
+        hostBytesMax = options.hostBytesMax();
+        enabled = options.enabled();
+        windowMillis = options.window().toMillis();
+        throttleBytes = options.throttleBytes();
+        disabledDatacenters = options.disabledDatacenters();
+    }
+
+    /// Why no hint is kept for a host now; null if it is.
+    ///
+    /// @param datacenter the host's; null if it is in none
+    /// @param known null if nothing is known of it yet
+    @Nullable HintLoss refusal(
+            @Nullable String datacenter, @Nullable HostHints known, long nowMillis) {
+        if (!enabled) {
+            return HintLoss.DISABLED;
+        }
+        if (datacenter == null) {
+            return HintLoss.UNKNOWN_HOST;
+        }
+        if (disabledDatacenters.contains(datacenter)) {
+            return HintLoss.DATACENTER_DISABLED;
+        }
+        if (known == null) {
+            return null;
+        }
+        if (nowMillis - known.awaySinceMillis() > windowMillis) {
+            return HintLoss.WINDOW;
+        }
+        return hostBytesMax > 0 && known.bytes() >= hostBytesMax ? HintLoss.HOST_SIZE : null;
+    }
+
+    public boolean enabled() {
+        return enabled;
+    }
+
+    /// Whether new hints are kept. Those that are there are delivered all the same.
+    public void setEnabled(boolean enabled) {
+        this.enabled = enabled;
+    }
+
+    boolean paused() {
+        return paused;
+    }
+
+    void setPaused(boolean paused) {
+        this.paused = paused;
+    }
+
+    public long windowMillis() {
+        return windowMillis;
+    }
+
+    public void setWindowMillis(long millis) {
+        if (millis < 0) {
+            throw new IllegalArgumentException(
+                    "The hint window is %d ms, must be 0 or more".formatted(millis));
+        }
+        windowMillis = millis;
+    }
+
+    public long throttleBytes() {
+        return throttleBytes;
+    }
+
+    /// Bytes that a delivery may send in a second, shared among the other nodes; 0 for no limit.
+    public void setThrottleBytes(long bytes) {
+        if (bytes < 0) {
+            throw new IllegalArgumentException(
+                    "The throttle is %d bytes a second, must be 0 or more".formatted(bytes));
+        }
+        throttleBytes = bytes;
+    }
+
+    /// Data centres whose hosts get no new hints, sorted.
+    public synchronized Set<String> disabledDatacenters() {
+        return new TreeSet<>(disabledDatacenters);
+    }
+
+    public synchronized void disable(String datacenter) {
+        Set<String> more = new TreeSet<>(disabledDatacenters);
+        more.add(datacenter);
+        disabledDatacenters = Set.copyOf(more);
+    }
+
+    public synchronized void enable(String datacenter) {
+        Set<String> fewer = new TreeSet<>(disabledDatacenters);
+        fewer.remove(datacenter);
+        disabledDatacenters = Set.copyOf(fewer);
+    }
+}

@@ -1,0 +1,143 @@
+package io.helenus.engine.replication.hints;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.replication.replica.ReplicaServer;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.write.ReplayWriter;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/// Sends replayed hints to their replica. If that node is no longer a replica of the rows, they go to the current
+/// replicas; if this node is being decommissioned and the replica is down, another node takes the hint over. Any
+/// thread; nothing blocks.
+public final class HintSender {
+    private final StorageEngine storage;
+    private final ClusterReplicas replicas;
+    private final ReplicaClient calls;
+    private final ReplayWriter replay;
+    private final LongSupplier wallMicros;
+    private final RandomGenerator random;
+    private volatile boolean isLeaving;
+
+    public HintSender(
+            StorageEngine storage,
+            ClusterReplicas replicas,
+            ReplicaClient calls,
+            ReplayWriter replay,
+            LongSupplier wallMicros,
+            RandomGenerator random) {
+        this.storage = storage;
+        this.replicas = replicas;
+        this.calls = calls;
+        this.replay = replay;
+        this.wallMicros = wallMicros;
+        this.random = random;
+    }
+
+    /// This node is being decommissioned: from now on a hint counts as delivered only when it is durable elsewhere.
+    public void leave() {
+        isLeaving = true;
+    }
+
+    /// Replays one hint, without the tables that were truncated or dropped since it was written.
+    ///
+    /// @param payload as [io.helenus.engine.replication.replica.HintSink#keep] got it
+    /// @param begunMillis when the write began, in milliseconds since 1970
+    public void deliver(UUID host, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
+        if (!replicas.areKnown()) {
+            answer.notNow();
+            return;
+        }
+        long begunMicros = TimeUnit.MILLISECONDS.toMicros(begunMillis);
+        ByteBuffer left =
+                WritePayload.without(payload, table -> truncatedAtMicros(table) >= begunMicros);
+        // gc_grace_seconds may have been lowered since the hint's expiry was set.
+        if (left == null || replay.secondsLeft(left, begunMicros) <= 0) {
+            answer.taken();
+            return;
+        }
+        if (isLeaving) { // this node's copy is about to be gone
+            left = WritePayload.withFsync(left);
+        }
+        ReplicaNode node = replicas.node(host);
+        if (node == null || !replay.isPlaceOf(node, left)) {
+            replay.write(
+                    left,
+                    begunMicros,
+                    outcome -> {
+                        if (outcome == ReplayWriter.Outcome.NOT_YET) {
+                            answer.notNow();
+                        } else {
+                            answer.taken();
+                        }
+                    });
+        } else if (isLeaving && !node.isUp()) {
+            forward(node, left, begunMillis, answer);
+        } else {
+            calls.write(
+                    node,
+                    WritePayload.late(left, wallMicros.getAsLong() - begunMicros),
+                    calls.timeouts().write().toNanos(),
+                    new Acknowledgement(answer));
+        }
+    }
+
+    /// Forwards the hint for a replica that is down to another node, which stores it.
+    private void forward(
+            ReplicaNode to, ByteBuffer payload, long begunMillis, Hints.Answer answer) {
+        List<ReplicaNode> holders = replicas.keepersFor(to);
+        int seconds = replay.secondsLeft(payload, TimeUnit.MILLISECONDS.toMicros(begunMillis));
+        if (seconds <= 0) {
+            answer.taken(); // it is too old
+        } else if (holders.isEmpty()) {
+            answer.notNow();
+        } else {
+            byte[] bytes = new byte[payload.remaining()];
+            payload.duplicate().get(bytes);
+            calls.keepAt(
+                    holders.get(random.nextInt(holders.size())),
+                    to,
+                    bytes,
+                    begunMillis,
+                    seconds,
+                    calls.timeouts().write().toNanos(),
+                    new Acknowledgement(answer));
+        }
+    }
+
+    /// Passes the replica's response on to the hint log.
+    private record Acknowledgement(Hints.Answer answer) implements ResponseHandler {
+        @Override
+        public void onResponse(Endpoint from, Message response) {
+            answer.taken();
+        }
+
+        @Override
+        public void onFailure(Endpoint from, RequestFailure failure) {
+            if (failure.code() == ReplicaServer.UNKNOWN_TABLE
+                    || failure.code() == ReplicaServer.NOT_KEPT) {
+                answer.refused(failure.text());
+            } else {
+                answer.notNow();
+            }
+        }
+    }
+
+    /// A dropped table counts as truncated for good. The replica discards the mutations of ended incarnations.
+    private long truncatedAtMicros(UUID table) {
+        TableStore store = storage.table(table);
+        return store == null ? Long.MAX_VALUE : store.legacyTruncatedAtMicros();
+    }
+}

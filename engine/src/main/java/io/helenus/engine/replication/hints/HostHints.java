@@ -1,0 +1,75 @@
+package io.helenus.engine.replication.hints;
+
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The hint state of one target host. Any thread may read the volatile fields; the owner executor writes them, except
+/// for [#downSinceMillis]. The other fields are confined to the owner executor.
+final class HostHints {
+    private static final long UP = Long.MAX_VALUE;
+
+    final UUID host;
+    final HintLog log;
+    private volatile long downSinceMillis;
+    private volatile @Nullable PendingHints pending;
+
+    /// Of the owner.
+    @Nullable HintReplay replay;
+
+    /// Of the owner: the last thing that was planned for this host; what was planned before is void.
+    int plan;
+
+    /// Of the owner: whether something is planned.
+    boolean isPlanned;
+
+    /// Of the owner: the next time after a failure comes later each time.
+    int failures;
+
+    /// Of the owner: how often in a row the first hint was the one that the host did not take.
+    int firstLeft;
+
+    /// @param nowMillis since when it is down, as far as is known
+    HostHints(UUID host, HintLog log, long nowMillis) {
+        this.host = host;
+        this.log = log;
+        downSinceMillis = nowMillis;
+        publish();
+    }
+
+    /// Any thread.
+    void setUp(boolean up, long nowMillis) {
+        if (up) {
+            downSinceMillis = UP;
+        } else if (isUp()) {
+            downSinceMillis = nowMillis;
+        }
+    }
+
+    boolean isUp() {
+        return downSinceMillis == UP;
+    }
+
+    /// Since when it lacks writes: it went down then, or had not taken what is in its oldest file when it did.
+    /// [Long#MAX_VALUE] while it is up.
+    long awaySinceMillis() {
+        long down = downSinceMillis;
+        PendingHints known = pending;
+        return down == UP || known == null ? down : Math.min(down, known.oldestMillis());
+    }
+
+    /// Of all files.
+    long bytes() {
+        PendingHints known = pending;
+        return known == null ? 0 : known.bytes();
+    }
+
+    /// Null if there is nothing.
+    @Nullable PendingHints pending() {
+        return pending;
+    }
+
+    /// Lets other threads see what the log has now.
+    void publish() {
+        pending = log.pending();
+    }
+}

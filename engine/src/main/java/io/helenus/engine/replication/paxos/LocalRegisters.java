@@ -1,0 +1,106 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the registers in this node's `system.paxos` for recovery. One thread, which may wait for the disk.
+public final class LocalRegisters implements AutoCloseable {
+    /// What this node has of one register.
+    ///
+    /// @param uncommitted a later value that it has accepted; null if there is none
+    public record Copy(Register committed, @Nullable RegisterChange uncommitted) {
+        public boolean isSettled() {
+            return !committed.isHeld() && uncommitted == null;
+        }
+    }
+
+    private final TableStore paxos;
+    private final ReadContext context;
+    private final long nowSeconds;
+    private final PaxosStateRow rows = new PaxosStateRow();
+
+    /// @param context closed with this
+    public LocalRegisters(TableStore paxos, ReadContext context, long nowSeconds) {
+        this.paxos = paxos;
+        this.context = context;
+        this.nowSeconds = nowSeconds;
+    }
+
+    /// @throws ReplicaFormatException if the row is malformed
+    public Copy read(PaxosKey key) {
+        try {
+            return copy(
+                    rows.read(
+                            paxos,
+                            context,
+                            key.table(),
+                            key.partition(),
+                            ReadMode.FILL,
+                            nowSeconds));
+        } catch (IndexOutOfBoundsException | IllegalArgumentException e) {
+            throw new ReplicaFormatException(
+                    "A ballot or proposal is malformed: " + e.getMessage());
+        }
+    }
+
+    private static Copy copy(PaxosState state) {
+        Proposal accepted = state.accepted();
+        boolean isLater = accepted != null && accepted.ballot().isAfter(state.committed());
+        return new Copy(
+                state.register(), accepted != null && isLater ? RegisterChange.of(accepted) : null);
+    }
+
+    /// Whether [#inUse] has ever been written.
+    public boolean areInUse() {
+        return rows.areRegistersInUse(paxos, context);
+    }
+
+    /// A mutation of `system.paxos` that notes that it may contain registers.
+    public static ByteWriter inUse() {
+        return new PaxosStateRow().registersInUse();
+    }
+
+    /// Scans the whole table, and has every register watched that is not settled.
+    public void watchUnsettled(RegisterWatchList watchList) {
+        byte[] start = new byte[RowKeys.TOKEN_BYTES];
+        try (ReadView view = paxos.read(context);
+                RowCursor cursor =
+                        view.cursor(start, 0, start.length, null, 0, 0, false, ReadMode.SCAN)) {
+            while (cursor.next() != RowCursor.Kind.END) {
+                if (cursor.kind() == RowCursor.Kind.ROW && !isSettled(cursor)) {
+                    watchList.proposed(PaxosStateRow.key(cursor), RegisterRequest.NO_PRIORITY);
+                }
+            }
+        }
+    }
+
+    private boolean isSettled(RowCursor row) {
+        try {
+            return copy(rows.state(row, nowSeconds)).isSettled();
+        } catch (IndexOutOfBoundsException | IllegalArgumentException _) {
+            return false; // recovery reports it when it reads the row
+        }
+    }
+
+    /// A mutation of `system.paxos` that deletes one version of a register, and no later one.
+    public static ByteWriter deletion(PaxosKey key, Register stale, long nowSeconds) {
+        return new PaxosStateRow().deleteRegister(key, stale.version(), nowSeconds);
+    }
+
+    /// A mutation of `system.paxos` that repeats a held register as it is.
+    public static ByteWriter rewrite(PaxosKey key, Register held) {
+        return new PaxosStateRow().heldRegister(key, held);
+    }
+
+    @Override
+    public void close() {
+        context.close();
+    }
+}

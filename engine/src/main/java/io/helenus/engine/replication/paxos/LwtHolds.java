@@ -1,0 +1,67 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.changefeed.horizon.ChangeHold;
+import io.helenus.engine.replication.changefeed.horizon.ChangeHolds;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The change feed holds of one LWT. A hold's subject is u8 serial consistency
+/// level · u128 table id · the partition (token, length and key). Any thread.
+public final class LwtHolds {
+    private final ChangeHolds holds = new ChangeHolds();
+
+    LwtHolds() {}
+
+    /// Resolves a hold by a serial read, which commits an accepted proposal to a quorum or prevents its decision.
+    ///
+    /// @param tables by id; null for a dropped one
+    public static ChangeHold.Resolver resolver(
+            PaxosRequests requests, Function<UUID, @Nullable ReplicatedTable> tables) {
+        return subject -> {
+            ByteBuffer in = ByteBuffer.wrap(subject);
+            ConsistencyLevel level = Objects.requireNonNull(ConsistencyLevel.of(in.get()));
+            ReplicatedTable table = tables.apply(new UUID(in.getLong(), in.getLong()));
+            byte[] partition = new byte[in.remaining()];
+            in.get(partition);
+            if (table != null && !table.replicas().areHereOnly()) {
+                new PaxosRequest(requests, table, partition, level, null, null).begin();
+            }
+        };
+    }
+
+    /// To be called after the promises and before the proposal.
+    CompletableFuture<ChangeHold> take(
+            ChangeOrder order,
+            ReplicatedTable table,
+            byte[] partition,
+            ConsistencyLevel level,
+            long timeoutNanos) {
+        ByteWriter subject = new ByteWriter().writeByte(level.code());
+        subject.writeLong(table.id().getMostSignificantBits());
+        subject.writeLong(table.id().getLeastSignificantBits()).writeBytes(partition);
+        ChangeOrder.Partition written =
+                new ChangeOrder.Partition(table, RowKeys.token(partition, 0));
+        return holds.add(
+                order.hold(
+                        List.of(written),
+                        level,
+                        ChangeHold.Kind.LWT,
+                        subject.toArray(),
+                        timeoutNanos));
+    }
+
+    /// @see ChangeHolds#end
+    void end(boolean isSettled) {
+        holds.end(isSettled);
+    }
+}

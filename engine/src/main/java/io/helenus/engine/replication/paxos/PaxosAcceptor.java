@@ -1,0 +1,317 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.replica.PartitionLocks.Turn;
+import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import io.helenus.engine.replication.replica.protocol.UnknownTableException;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.incarnation.EndedIncarnationException;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/// This node's Paxos acceptor for lightweight transactions. It fsyncs an accepted proposal before it responds, and
+/// covers its promises with a [PromiseLimit]. Requests for one partition are handled one at a time. Any thread.
+public final class PaxosAcceptor {
+    private static final PaxosRules RULES = PaxosRules.STANDARD;
+    private static final int MICROS = 1_000_000;
+    private static final int DESK_BYTES_KEPT = 1 << 20;
+
+    /// What a question is answered with, by one thread at a time.
+    private static final class Desk {
+        final ReadContext context;
+        final PaxosStateRow rows = new PaxosStateRow();
+
+        Desk(ReadContext context) {
+            this.context = context;
+        }
+    }
+
+    private final StorageEngine storage;
+    private final ReplicaReader ranges;
+    private final Executor readers;
+    private final ClockGuard clock;
+    private final PartitionLocks turns;
+    private final PromiseLimit limit;
+    private final RegisterWatchList watchList;
+    private final Queue<Desk> idle = new ConcurrentLinkedQueue<>();
+
+    /// @param ranges reads the rows that are wanted with a promise
+    /// @param locks for this acceptor alone
+    /// @param readers run what has to wait for a disk
+    public PaxosAcceptor(
+            StorageEngine storage,
+            ReplicaReader ranges,
+            PartitionLocks locks,
+            Executor readers,
+            ClockGuard clock,
+            RegisterWatchList watchList) {
+        this.watchList = watchList;
+        this.storage = storage;
+        this.ranges = ranges;
+        this.readers = readers;
+        this.clock = clock;
+        limit = new PromiseLimit(clock);
+        turns = locks;
+    }
+
+    public RegisterWatchList watchList() {
+        return watchList;
+    }
+
+    /// @param payload a [PaxosMessage]
+    public void ask(byte[] payload, ReplicaReader.Asker asker) {
+        PaxosMessage question;
+        TableStore table;
+        try {
+            question = PaxosMessage.decode(payload);
+            table = storage.table(PaxosStateRow.table());
+            // A register outlives its table: it may hold writes to other tables.
+            if (table == null
+                    || !question.isOfRegister() && storage.table(question.table()) == null) {
+                throw new UnknownTableException(
+                        table == null ? PaxosStateRow.table() : question.table());
+            }
+        } catch (RuntimeException e) {
+            asker.failed(e);
+            return;
+        }
+        new Asked(question, table, asker).begin();
+    }
+
+    /// One question.
+    private final class Asked implements WriteCallback {
+        private final PaxosMessage question;
+        private final TableStore table;
+        private final ReplicaReader.Asker asker;
+        private final byte[] partition;
+        private Turn turn; // set before it is used
+        private Promise answer = new Promise(false, PaxosState.BLANK);
+        private PromiseLimit.@Nullable Stored nextLimit; // forced with the promise
+
+        @SuppressWarnings("NullAway.Init") // the turn comes
+        Asked(PaxosMessage question, TableStore table, ReplicaReader.Asker asker) {
+            this.question = question;
+            this.table = table;
+            this.asker = asker;
+            partition = question.partition();
+        }
+
+        void begin() {
+            long token = RowKeys.token(partition, 0);
+            Turn free = turns.tryEnter(token);
+            if (free == null) {
+                turns.enter(come -> answer(come, true), asker::isExpired, asker::failed, token);
+            } else {
+                answer(free, false);
+            }
+        }
+
+        private void answer(Turn come, boolean mayWait) {
+            turn = come;
+            if (dropIfExpired()) {
+                return;
+            }
+            Desk known = idle.poll();
+            Desk desk = known == null ? new Desk(storage.newReadContext()) : known;
+            try {
+                answer(desk, mayWait ? ReadMode.FILL : ReadMode.CACHED);
+            } catch (BlockNotCachedException e) {
+                answerWithDisk();
+            } catch (RuntimeException e) {
+                failed(e);
+            } finally {
+                if (desk.rows.bytes() > DESK_BYTES_KEPT) {
+                    desk.context.close();
+                } else {
+                    idle.add(desk);
+                }
+            }
+        }
+
+        /// Safe before the write: to the proposer it is the same as a lost message.
+        private boolean dropIfExpired() {
+            boolean isExpired = asker.isExpired();
+            if (isExpired) {
+                failed(RequestDroppedException.expired());
+            }
+            return isExpired;
+        }
+
+        private void answerWithDisk() {
+            try {
+                readers.execute(() -> answer(turn, true));
+            } catch (RejectedExecutionException e) {
+                failed(e);
+            }
+        }
+
+        private void answer(Desk desk, ReadMode mode) {
+            PaxosState state = state(desk, mode);
+            Ballot ballot = question.ballot();
+            Proposal proposal = question.proposal();
+            if (proposal != null) {
+                requireCurrentIncarnation();
+            }
+            if (proposal != null && RegisterChange.isValueOf(proposal)) {
+                watchList.proposed(key(), question.priority());
+            }
+            boolean isAdmitted =
+                    proposal != null
+                            || !question.isOfRegister()
+                            || watchList.admits(key(), question.priority(), ballot.isNone());
+            if (ballot.isNone() || !isAdmitted) {
+                answer = new Promise(isAdmitted, state);
+                applied();
+            } else if (proposal == null) {
+                answer = new Promise(RULES.mayPromise(ballot, state), state);
+                answer(desk.rows);
+            } else {
+                // Who proposes wants to know ballots only.
+                PaxosState ballots = new PaxosState(state.promised(), null, state.committed());
+                answer = new Promise(RULES.mayAccept(ballot, state), ballots);
+                answer(desk.rows);
+            }
+        }
+
+        /// Storage would discard the mutation of a coordinator that has missed a `TRUNCATE`, although its client is told
+        /// that it was applied. A coordinator that knows of it may still finish an earlier proposal, which has no effect.
+        private void requireCurrentIncarnation() {
+            TableStore rows = storage.table(question.table());
+            if (rows != null && rows.hasEnded(question.incarnation())) {
+                throw new EndedIncarnationException(rows.toString());
+            }
+        }
+
+        private PaxosKey key() {
+            return new PaxosKey(question.table(), partition);
+        }
+
+        private PaxosState state(Desk desk, ReadMode mode) {
+            if (!limit.isRecovered()) {
+                limit.recover(desk.rows.limit(table, desk.context, mode));
+            }
+            Ballot forgotten = limit.forgotten(question.ballot());
+            PaxosState known =
+                    desk.rows.read(
+                            table,
+                            desk.context,
+                            question.table(),
+                            partition,
+                            mode,
+                            clock.micros() / MICROS);
+            return forgotten.isAfter(known.promised()) ? known.promise(forgotten) : known;
+        }
+
+        /// Notes what it says yes to, and says so when that survives a crash.
+        private void answer(PaxosStateRow rows) {
+            if (!answer.isGranted()) {
+                applied();
+                return;
+            }
+            Proposal proposal = question.proposal();
+            ByteWriter mutation =
+                    proposal == null
+                            ? rows.promise(
+                                    question.table(),
+                                    partition,
+                                    question.keptSeconds(),
+                                    question.ballot())
+                            : rows.accept(
+                                    question.table(), partition, question.keptSeconds(), proposal);
+            if (storage.mayWrite()) {
+                write(mutation.array(), mutation.length());
+                return;
+            }
+            byte[] bytes = mutation.toArray();
+            storage.whenMayWrite(() -> {
+                try {
+                    if (!dropIfExpired()) {
+                        write(bytes, bytes.length);
+                    }
+                } catch (RuntimeException e) {
+                    failed(e);
+                }
+            });
+        }
+
+        private void write(byte[] mutation, int length) {
+            WriteOutcome outcome;
+            boolean isPromise = question.proposal() == null;
+            boolean isCovered = isPromise && limit.covers(question.ballot());
+            PromiseLimit.Stored next =
+                    isPromise && !isCovered ? limit.raisedFor(question.ballot()) : null;
+            if (isCovered) {
+                outcome = storage.write(table, mutation, 0, length, this);
+            } else if (next == null) {
+                outcome = storage.writeForced(table, mutation, 0, length, this);
+            } else {
+                nextLimit = next;
+                WriteBatch both = new WriteBatch().add(table, mutation, 0, length);
+                outcome =
+                        storage.writeForced(both.add(table, new PaxosStateRow().limit(next)), this);
+            }
+            if (outcome == WriteOutcome.APPLIED) {
+                applied();
+            }
+        }
+
+        @Override
+        public void applied() {
+            PromiseLimit.Stored covered = nextLimit;
+            if (covered != null) {
+                limit.synced(covered);
+            }
+            turn.end();
+            byte[] wanted = question.rows();
+            if (wanted == null || !answer.isGranted()) {
+                asker.answered(PaxosMessage.answer(answer, null));
+                return;
+            }
+            ReadRequest rows;
+            try {
+                rows = ReadRequest.decode(ByteBuffer.wrap(wanted));
+            } catch (ReplicaFormatException e) {
+                asker.failed(e);
+                return;
+            }
+            ranges.ask(rows, new WithRows());
+        }
+
+        /// A promise holds without them: who asked reads them then as usual.
+        private final class WithRows implements ReplicaReader.Asker {
+            @Override
+            public void answered(ByteWriter rows) {
+                asker.answered(PaxosMessage.answer(answer, rows));
+            }
+
+            @Override
+            public void failed(RuntimeException failure) {
+                asker.answered(PaxosMessage.answer(answer, null));
+            }
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            turn.end();
+            asker.failed(
+                    failure instanceof RuntimeException e ? e : new IllegalStateException(failure));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.sstable.model.ByteWriter;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the write that commits a decided proposal: its mutation, and the commit marker and register in `system.paxos`.
+final class PaxosCommit {
+    /// Acceptors keep their state this long, or as long as the table keeps tombstones.
+    private static final int KEPT_SECONDS_MIN = 3 * 60 * 60;
+
+    private static final int KEPT_SECONDS_MAX = 20 * 365 * 24 * 60 * 60;
+
+    private PaxosCommit() {}
+
+    /// The TTL of the Paxos state.
+    ///
+    /// @param table null if it has been dropped
+    static int keptSeconds(@Nullable ReplicatedTable table) {
+        return Math.clamp(
+                table == null ? 0 : table.graceSeconds(), KEPT_SECONDS_MIN, KEPT_SECONDS_MAX);
+    }
+
+    /// @param table null if it has been dropped, which discards the mutation
+    /// @param to the replicas that get it; null if this node is the only one
+    /// @return see [WritePayload]
+    static byte[] payload(
+            PaxosKey key,
+            @Nullable ReplicatedTable table,
+            Proposal proposal,
+            @Nullable ReplicaSet to) {
+        RegisterChange register = RegisterChange.of(proposal);
+        byte[] mutation = register == null ? proposal.change() : register.mutation();
+        ByteWriter payload = WritePayload.begin(register == null || register.isSynced());
+        if (table != null && mutation.length > 0) {
+            WritePayload.add(payload, key.table(), mutation, 0, mutation.length);
+            if (to != null) {
+                table.placeChange(
+                        payload.array(), payload.length() - mutation.length, mutation.length, to);
+            }
+        }
+        ByteWriter marker =
+                new PaxosStateRow().commit(key, keptSeconds(table), proposal.ballot(), register);
+        WritePayload.add(payload, PaxosStateRow.table(), marker.array(), 0, marker.length());
+        return payload.toArray();
+    }
+}

@@ -1,0 +1,298 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.Arrays;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The wire format of a prepare or propose request and its response. Integers are big-endian.
+///
+/// | field      | type | meaning                                                                         |
+/// |------------|------|---------------------------------------------------------------------------------|
+/// | table      | 16   | its id                                                                          |
+/// | kept       | u32  | seconds for which replicas remember the ballot                                  |
+/// | ballot     | 16   | zeros: read only                                                                |
+/// | partition  | …    | token, length and key, as row keys begin                                        |
+/// | kind       | u8   | 0 prepare, 1 prepare and read, 2 propose                                        |
+/// |            |      | plus `10` for a register request, from feature level 5                          |
+/// |            |      | plus `20` if the incarnation follows, from feature level 6                      |
+/// | incarnation | i64 | of the table, as the coordinator knows it; only a proposal needs it             |
+/// | priority   | i64  | only in a register request; see [RegisterRequest#peek]                          |
+/// | rows       | …    | to the end, with kind 1: a read request for the partition                       |
+/// | origin     | 16   | with kind 2: of the change                                                      |
+/// | change     | …    | to the end                                                                      |
+///
+/// The response to both, in [#answer]:
+///
+/// | field      | type | meaning                                                                         |
+/// |------------|------|---------------------------------------------------------------------------------|
+/// | flags      | u8   | 1 granted, 2 there is an accepted change, 4 there are rows, 8 and a register    |
+/// | promised   | 16   | the latest ballot before                                                        |
+/// | committed  | 16   | the ballot of the latest change that is in the table                            |
+/// | rows       | …    | u32 length and the read response, only with flag 4                              |
+/// | register   | …    | i64 version, u8 1 if held, u32 length and the value; only with flag 8           |
+/// | accepted   | 16   | ballot of the accepted change; this and the following only if there is one      |
+/// | origin     | 16   |                                                                                 |
+/// | change     | …    | to the end                                                                      |
+public final class PaxosMessage {
+    private static final int BALLOT_AT = 2 * Long.BYTES + Integer.BYTES;
+    private static final int PARTITION_AT = BALLOT_AT + Ballot.BYTES;
+    private static final int GRANTED = 1;
+    private static final int ACCEPTED = 2;
+    private static final int ROWS = 4;
+    private static final int REGISTER = 8;
+    private static final int REGISTER_HEADER_BYTES = Long.BYTES + 1 + Integer.BYTES;
+    private static final int KIND_OF_REGISTER = 0x10;
+    private static final int KIND_WITH_INCARNATION = 0x20;
+    private static final byte KIND_PROMISE = 0;
+    private static final byte KIND_ROWS = 1;
+    private static final byte KIND_ACCEPT = 2;
+    private static final int ANSWER_BYTES = 1 + 2 * Ballot.BYTES;
+
+    private final byte[] bytes;
+    private final int partitionLength;
+    private final int kindAt;
+    private final int kind;
+    private final int bodyAt;
+
+    private PaxosMessage(byte[] bytes, int partitionLength) {
+        this.bytes = bytes;
+        this.partitionLength = partitionLength;
+        kindAt = PARTITION_AT + partitionLength;
+        kind = bytes[kindAt] & ~(KIND_OF_REGISTER | KIND_WITH_INCARNATION);
+        bodyAt = priorityAt() + (isOfRegister() ? Long.BYTES : 0);
+    }
+
+    /// Asks for a promise, or, without a ballot, only what the replica knows.
+    ///
+    /// @param partition token, length and key
+    /// @param rows a question about rows of the partition, to be answered with the promise; null for none
+    public static byte[] encode(
+            UUID table, int keptSeconds, byte[] partition, Ballot ballot, byte @Nullable [] rows) {
+        int more = rows == null ? 0 : rows.length;
+        ByteWriter out = begin(table, keptSeconds, partition, ballot, more);
+        out.writeByte(rows == null ? KIND_PROMISE : KIND_ROWS);
+        if (rows != null) {
+            out.writeBytes(rows);
+        }
+        return out.array();
+    }
+
+    /// Asks a replica to accept a change.
+    ///
+    /// @param partition token, length and key
+    public static byte[] encode(UUID table, int keptSeconds, byte[] partition, Proposal proposal) {
+        int more = Ballot.BYTES + proposal.change().length;
+        ByteWriter out = begin(table, keptSeconds, partition, proposal.ballot(), more);
+        out.writeByte(KIND_ACCEPT);
+        proposal.origin().write(out);
+        out.writeBytes(proposal.change());
+        return out.array();
+    }
+
+    /// Turns an encoded request into a register request.
+    static byte[] ofRegister(byte[] request, long priority) {
+        return withField(request, KIND_OF_REGISTER, priority);
+    }
+
+    /// Adds the table's incarnation to an encoded request, after any [#ofRegister].
+    ///
+    /// @param table null if it has been dropped
+    static byte[] withIncarnation(byte[] request, @Nullable ReplicatedTable table) {
+        return table == null || table.incarnation() == 0
+                ? request
+                : withField(request, KIND_WITH_INCARNATION, table.incarnation());
+    }
+
+    private static byte[] withField(byte[] request, int flag, long value) {
+        int kindAt = PARTITION_AT + RowKeys.partitionLength(request, PARTITION_AT);
+        return new ByteWriter(request.length + Long.BYTES)
+                .writeBytes(request, 0, kindAt)
+                .writeByte(request[kindAt] | flag)
+                .writeLong(value)
+                .writeBytes(request, kindAt + 1, request.length - kindAt - 1)
+                .toArray();
+    }
+
+    /// @param more bytes after the kind
+    private static ByteWriter begin(
+            UUID table, int keptSeconds, byte[] partition, Ballot ballot, int more) {
+        ByteWriter out = new ByteWriter(PARTITION_AT + partition.length + 1 + more);
+        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        out.writeInt(keptSeconds);
+        ballot.write(out);
+        return out.writeBytes(partition);
+    }
+
+    /// @throws ReplicaFormatException if it is none
+    public static PaxosMessage decode(byte[] bytes) {
+        int least = PARTITION_AT + RowKeys.PARTITION_KEY_OFFSET;
+        int partition = bytes.length < least ? 0 : RowKeys.partitionLength(bytes, PARTITION_AT);
+        int rest = bytes.length - PARTITION_AT - partition - 1;
+        PaxosMessage message =
+                partition == 0 || rest < 0 ? null : new PaxosMessage(bytes, partition);
+        if (message == null || !message.hasBodyOfItsKind()) {
+            throw new ReplicaFormatException(
+                    "Malformed Paxos request of %d bytes".formatted(bytes.length));
+        }
+        return message;
+    }
+
+    private boolean hasBodyOfItsKind() {
+        int rest = bytes.length - bodyAt;
+        return switch (kind) {
+            case KIND_PROMISE -> rest == 0;
+            case KIND_ROWS -> rest > 0;
+            case KIND_ACCEPT -> rest >= Ballot.BYTES;
+            default -> false;
+        };
+    }
+
+    public UUID table() {
+        return new UUID(ByteWriter.getLong(bytes, 0), ByteWriter.getLong(bytes, Long.BYTES));
+    }
+
+    boolean isOfRegister() {
+        return (bytes[kindAt] & KIND_OF_REGISTER) != 0;
+    }
+
+    private boolean hasIncarnation() {
+        return (bytes[kindAt] & KIND_WITH_INCARNATION) != 0;
+    }
+
+    long incarnation() {
+        return hasIncarnation() ? ByteWriter.getLong(bytes, kindAt + 1) : 0;
+    }
+
+    private int priorityAt() {
+        return kindAt + 1 + (hasIncarnation() ? Long.BYTES : 0);
+    }
+
+    long priority() {
+        return isOfRegister()
+                ? ByteWriter.getLong(bytes, priorityAt())
+                : RegisterRequest.NO_PRIORITY;
+    }
+
+    public int keptSeconds() {
+        return ByteWriter.getInt(bytes, 2 * Long.BYTES);
+    }
+
+    public Ballot ballot() {
+        return Ballot.read(bytes, BALLOT_AT);
+    }
+
+    /// Token, length and key.
+    public byte[] partition() {
+        return Arrays.copyOfRange(bytes, PARTITION_AT, PARTITION_AT + partitionLength);
+    }
+
+    /// What is to be accepted; null if a promise is asked for.
+    public @Nullable Proposal proposal() {
+        int at = bodyAt;
+        return kind != KIND_ACCEPT
+                ? null
+                : new Proposal(
+                        ballot(),
+                        Ballot.read(bytes, at),
+                        Arrays.copyOfRange(bytes, at + Ballot.BYTES, bytes.length));
+    }
+
+    /// The question about rows that is to be answered with a promise; null if there is none.
+    public byte @Nullable [] rows() {
+        return kind != KIND_ROWS ? null : Arrays.copyOfRange(bytes, bodyAt, bytes.length);
+    }
+
+    /// @param rows the answer to [#rows]; null if there is none
+    public static ByteWriter answer(Promise promise, @Nullable ByteWriter rows) {
+        PaxosState state = promise.state();
+        Proposal accepted = state.accepted();
+        ByteWriter out = new ByteWriter(ANSWER_BYTES + (rows == null ? 0 : rows.length()));
+        int flags = promise.isGranted() ? GRANTED : 0;
+        flags |= accepted == null ? 0 : ACCEPTED;
+        Register register = state.register();
+        flags |= register.version() == 0 ? 0 : REGISTER;
+        out.writeByte(flags | (rows == null ? 0 : ROWS));
+        state.promised().write(out);
+        state.committed().write(out);
+        if (rows != null) {
+            out.writeInt(rows.length()).writeBytes(rows.array(), 0, rows.length());
+        }
+        if (register.version() != 0) {
+            out.writeLong(register.version()).writeByte(register.isHeld() ? 1 : 0);
+            out.writeInt(register.value().length).writeBytes(register.value());
+        }
+        if (accepted != null) {
+            accepted.ballot().write(out);
+            accepted.origin().write(out);
+            out.writeBytes(accepted.change());
+        }
+        return out;
+    }
+
+    /// Takes nothing for granted: a ballot far in the future, or a change that nobody has proposed, would be passed on to
+    /// sound replicas, and stay with them.
+    ///
+    /// @throws ReplicaFormatException if it is none
+    public static Promise decodeAnswer(byte[] bytes) {
+        int at = ANSWER_BYTES;
+        if (bytes.length < at || (bytes[0] & ~(GRANTED | ACCEPTED | ROWS | REGISTER)) != 0) {
+            throw damaged(bytes);
+        }
+        boolean hasRows = (bytes[0] & ROWS) != 0;
+        byte[] rows = null;
+        if (hasRows) {
+            rows = sized(bytes, at);
+            at += Integer.BYTES + rows.length;
+        }
+        Register register = Register.BLANK;
+        if ((bytes[0] & REGISTER) != 0) {
+            byte[] value = sized(bytes, at + Long.BYTES + 1);
+            register =
+                    new Register(ByteWriter.getLong(bytes, at), value, bytes[at + Long.BYTES] != 0);
+            at += REGISTER_HEADER_BYTES + value.length;
+        }
+        boolean hasAccepted = (bytes[0] & ACCEPTED) != 0;
+        if (hasAccepted ? bytes.length < at + 2 * Ballot.BYTES : bytes.length != at) {
+            throw damaged(bytes);
+        }
+        Proposal accepted = hasAccepted ? accepted(bytes, at) : null;
+        PaxosState state =
+                new PaxosState(
+                        answered(bytes, 1), accepted, answered(bytes, 1 + Ballot.BYTES), register);
+        return new Promise((bytes[0] & GRANTED) != 0, state, rows);
+    }
+
+    /// The bytes that follow a u32 length.
+    private static byte[] sized(byte[] bytes, int at) {
+        int from = at + Integer.BYTES;
+        int length = bytes.length < from ? -1 : ByteWriter.getInt(bytes, at);
+        if (length < 0 || length > bytes.length - from) {
+            throw damaged(bytes);
+        }
+        return Arrays.copyOfRange(bytes, from, from + length);
+    }
+
+    private static Proposal accepted(byte[] bytes, int at) {
+        int changeAt = at + 2 * Ballot.BYTES;
+        return new Proposal(
+                answered(bytes, at),
+                answered(bytes, at + Ballot.BYTES),
+                Arrays.copyOfRange(bytes, changeAt, bytes.length));
+    }
+
+    private static Ballot answered(byte[] bytes, int at) {
+        if (!Ballot.isOne(bytes, at)) {
+            throw damaged(bytes);
+        }
+        return Ballot.read(bytes, at);
+    }
+
+    private static ReplicaFormatException damaged(byte[] bytes) {
+        return new ReplicaFormatException(
+                "Malformed Paxos response of %d bytes".formatted(bytes.length));
+    }
+}

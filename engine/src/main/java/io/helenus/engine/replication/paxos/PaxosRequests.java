@@ -1,0 +1,45 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.sstable.model.BlockNotCachedException;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+
+/// The dependencies that all Paxos requests of this node share. Any thread.
+///
+/// @param server this node's acceptor
+/// @param random for any thread
+/// @param threads continue the requests that have to block, which an event loop must not
+public record PaxosRequests(
+        ReplicaClient calls,
+        PaxosAcceptor server,
+        Ballots ballots,
+        LongSupplier nanoTime,
+        Timer timer,
+        RandomGenerator random,
+        Executor threads,
+        ChangeOrder changeOrder,
+        PaxosStatistics statistics) {
+    /// Has a quorum have all that was decided on the partitions of a command, so that a read of a quorum sees it. A
+    /// scan sees what a quorum has, as in Cassandra.
+    ///
+    /// @param mayWait for other nodes; else this throws [BlockNotCachedException]
+    public void finish(ReadCommand command, ConsistencyLevel level, boolean mayWait) {
+        if (!mayWait) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        // A vector search is not a transaction, and must not propose anything next to a register.
+        if (command.kind() == ReadCommand.Kind.SCAN || command.table().isTransactional()) {
+            return;
+        }
+        for (int i = 0; i < command.partitions(); i++) {
+            new PaxosRequest(this, command.table(), command.partitionOf(i), level, null, null)
+                    .begin();
+        }
+    }
+}

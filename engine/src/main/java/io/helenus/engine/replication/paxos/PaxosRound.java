@@ -1,0 +1,283 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.read.ReadRound;
+import io.helenus.engine.replication.replica.LocalQueryTask;
+import io.helenus.engine.replication.replica.ReplicaAdmission;
+import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.engine.replication.request.SpeculativeRetryTimer;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/// Sends one prepare or propose request to a quorum of replicas, nearest first. The other replicas are contacted only
+/// if one of these is slow or fails, or if the proposal can still be accepted. One thread starts and ends the round;
+/// responses arrive on any thread.
+final class PaxosRound
+        implements ResponseHandler, ReplicaReader.Asker, SpeculativeRetryTimer.Question {
+    /// A vote is forced to a disk first.
+    private static final long LATE_NANOS = 20_000_000;
+
+    private final ReplicaClient calls;
+    private final PaxosAcceptor here;
+    private final byte[] question;
+    private final int required;
+    private final boolean isVote;
+    private final ResponseWaiter waiting;
+    private final ByteBuffer payload;
+    private long endNanos; // set before anybody is asked
+    private SpeculativeRetryTimer.@Nullable Watch watch; // of the thread that begins it
+    private final List<Promise> answers = new ArrayList<>(); // guarded by this, as the rest
+    private final List<@Nullable Endpoint> answered = new ArrayList<>(); // null for this node
+    private final Queue<ReplicaNode> others = new ArrayDeque<>(); // not asked
+    private final List<ReplicaNode> participants = new ArrayList<>();
+    private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
+    private @Nullable RuntimeException localFailure;
+    private int asked;
+    private int open;
+    private int granted;
+    private boolean isToldOver;
+    private boolean isToldComplete;
+
+    /// @param here answers for this node
+    /// @param question see [PaxosMessage]
+    /// @param required how many have to say yes
+    /// @param isVote whether it proposes something
+    PaxosRound(
+            ReplicaClient calls,
+            PaxosAcceptor here,
+            byte[] question,
+            int required,
+            boolean isVote,
+            ResponseWaiter waiting) {
+        this.calls = calls;
+        this.here = here;
+        this.question = question;
+        this.required = required;
+        this.isVote = isVote;
+        payload = ByteBuffer.wrap(question);
+        this.waiting = waiting;
+    }
+
+    /// Asks those that are up. Others first: they need longer.
+    ///
+    /// @param replicas null if this node is alone
+    /// @param count of replicas that are asked at once
+    void begin(
+            @Nullable ReplicaSet replicas, ConsistencyLevel level, int count, long timeoutNanos) {
+        long now = calls.lateAnswers().nanoTime();
+        endNanos = now + timeoutNanos;
+        boolean asksHere = replicas == null;
+        boolean asksAll;
+        List<ReplicaNode> first = new ArrayList<>(count);
+        synchronized (this) {
+            for (int i = 0; replicas != null && i < replicas.writes(); i++) {
+                ReplicaNode node = replicas.write(i);
+                participants.add(node);
+                if (node.isSelf()) {
+                    asksHere = true;
+                } else if (node.isUp() && level.counts(node)) {
+                    others.add(node);
+                }
+            }
+            asked = asksHere ? 1 : 0;
+            while (asked < count && !others.isEmpty()) {
+                first.add(others.remove());
+                asked++;
+            }
+            open = asked;
+            asksAll = others.isEmpty();
+        }
+        for (ReplicaNode node : first) {
+            calls.askOfBallot(node, payload, timeoutNanos, this);
+        }
+        if (asksHere) {
+            ReplicaAdmission admission = calls.admission();
+            admission.write(
+                    new LocalQueryTask(
+                            admission,
+                            endNanos,
+                            question.length,
+                            task -> here.ask(question, task),
+                            this));
+        }
+        if (!asksAll) {
+            watch = calls.lateAnswers().watch(this, now, LATE_NANOS);
+        }
+    }
+
+    /// Asks nobody any more.
+    void end() {
+        if (watch != null) {
+            watch.end();
+        }
+        synchronized (this) {
+            others.clear();
+        }
+    }
+
+    @Override
+    public void isLate() {
+        askOthers();
+    }
+
+    private void askOthers() {
+        List<ReplicaNode> more;
+        synchronized (this) {
+            if (others.isEmpty() || isComplete()) {
+                return;
+            }
+            more = List.copyOf(others);
+            others.clear();
+            asked += more.size();
+            open += more.size();
+        }
+        long left = endNanos - calls.lateAnswers().nanoTime();
+        for (ReplicaNode node : more) {
+            calls.askOfBallot(node, payload, Math.max(1, left), this);
+        }
+    }
+
+    @Override
+    public void onResponse(Endpoint from, Message response) {
+        ByteBuffer payload = response.payload();
+        byte[] bytes = new byte[payload.remaining()];
+        payload.get(bytes);
+        take(from, bytes);
+    }
+
+    @Override
+    public void answered(ByteWriter answer) {
+        take(null, answer.toArray());
+    }
+
+    private void take(@Nullable Endpoint from, byte[] bytes) {
+        Promise answer;
+        try {
+            answer = PaxosMessage.decodeAnswer(bytes);
+        } catch (ReplicaFormatException e) {
+            silent(from, e);
+            return;
+        }
+        if (isVote && !answer.isGranted()) {
+            askOthers();
+        }
+        boolean isNews;
+        synchronized (this) {
+            answers.add(answer);
+            answered.add(from);
+            granted += answer.isGranted() ? 1 : 0;
+            open--;
+            isNews = isNews();
+        }
+        if (isNews) {
+            waiting.wake();
+        }
+    }
+
+    @Override
+    public void onFailure(Endpoint from, RequestFailure failure) {
+        silent(from, ReplicaFailedException.of(failure));
+    }
+
+    @Override
+    public void failed(RuntimeException failure) {
+        silent(null, ReplicaFailedException.of(failure));
+    }
+
+    /// Who has failed may have said yes before.
+    ///
+    /// @param from null for this node
+    /// @param failure null for a timeout
+    private void silent(@Nullable Endpoint from, @Nullable RuntimeException failure) {
+        askOthers();
+        boolean isNews;
+        synchronized (this) {
+            localFailure = from == null ? failure : localFailure;
+            for (ReplicaNode node : participants) {
+                if (failure != null
+                        && (from == null ? node.isSelf() : node.endpoint().equals(from))) {
+                    failures.put(node, failure);
+                }
+            }
+            open--;
+            isNews = isNews();
+        }
+        if (isNews) {
+            waiting.wake();
+        }
+    }
+
+    /// Whether there is something to wake the request for, which costs more than an answer.
+    private boolean isNews() {
+        boolean isNews = !isToldOver && isOver() || !isToldComplete && isComplete();
+        isToldOver |= isOver();
+        isToldComplete |= isComplete();
+        return isNews;
+    }
+
+    /// Whether enough have said yes, or others are in the way, or nobody is left who could say something.
+    synchronized boolean isOver() {
+        int answered = answers.size();
+        return granted >= required || open == 0 || answered >= required && granted < answered;
+    }
+
+    /// Whether enough have said yes, or all have said something. Who has not may have said yes all the same.
+    synchronized boolean isComplete() {
+        return granted >= required || open == 0;
+    }
+
+    synchronized List<Promise> answers() {
+        return List.copyOf(answers);
+    }
+
+    /// Gives the rows that came with promises to who reads them.
+    ///
+    /// @param count of the first answers: what came later was not looked at
+    /// @return whether these are enough
+    synchronized boolean giveRows(int count, ReadRound reader) {
+        for (int i = 0; i < count; i++) {
+            byte[] rows = answers.get(i).rows();
+            if (rows != null) {
+                reader.hear(answered.get(i), rows);
+            }
+        }
+        return reader.hasEnough();
+    }
+
+    /// The errors of replicas, if too few others have responded; otherwise empty. To be asked when the round is over.
+    synchronized Map<ReplicaNode, RuntimeException> blockingFailures() {
+        return failures.isEmpty() || answers.size() >= required
+                ? Map.of()
+                : new LinkedHashMap<>(failures);
+    }
+
+    /// The error of this node's acceptor, unless it was a timeout.
+    synchronized @Nullable RuntimeException localFailure() {
+        return localFailure;
+    }
+
+    synchronized int granted() {
+        return granted;
+    }
+
+    synchronized int asked() {
+        return asked;
+    }
+}

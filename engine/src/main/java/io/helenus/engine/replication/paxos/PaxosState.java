@@ -1,0 +1,42 @@
+package io.helenus.engine.replication.paxos;
+
+import org.jspecify.annotations.Nullable;
+
+/// An acceptor's Paxos state for one partition. Immutable.
+///
+/// @param promised the highest ballot that it has promised
+/// @param accepted the proposal that it accepted last
+/// @param committed the ballot of the latest change that it has written to the table
+/// @param register the latest value that it has committed
+public record PaxosState(
+        Ballot promised, @Nullable Proposal accepted, Ballot committed, Register register) {
+    public static final PaxosState BLANK = new PaxosState(Ballot.NONE, null, Ballot.NONE);
+
+    public PaxosState(Ballot promised, @Nullable Proposal accepted, Ballot committed) {
+        this(promised, accepted, committed, Register.BLANK);
+    }
+
+    /// The latest ballot that it has heard of: no earlier one is begun here.
+    public Ballot latest() {
+        return Ballot.latest(promised, committed);
+    }
+
+    public PaxosState promise(Ballot ballot) {
+        return new PaxosState(ballot, accepted, committed, register);
+    }
+
+    public PaxosState accept(Proposal proposal) {
+        return new PaxosState(proposal.ballot(), proposal, committed, register);
+    }
+
+    public PaxosState commit(Ballot ballot) {
+        return new PaxosState(promised, accepted, Ballot.latest(committed, ballot), register);
+    }
+
+    /// The latest ballot that is over for this replica, with a change or with none.
+    Ballot ended() {
+        return accepted != null && accepted.isNothing()
+                ? Ballot.latest(committed, accepted.ballot())
+                : committed;
+    }
+}

@@ -1,0 +1,283 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.RowResult;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.CellView;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowView;
+import io.helenus.sstable.model.RowWriter;
+import java.util.Arrays;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and writes a partition's [PaxosState] as a row of `system.paxos`. Each cell has its ballot's timestamp, so
+/// writes merge to the latest state in any order, and a ballot's cells expire at the same time on all replicas. Reused;
+/// one thread.
+///
+/// | column                  | meaning                                                                     |
+/// |-------------------------|-----------------------------------------------------------------------------|
+/// | `in_progress_ballot`    | the latest promise                                                          |
+/// | `proposal_ballot`       | in which `proposal` was accepted                                            |
+/// | `proposal`              | the 16-byte ballot in which it was first proposed, and a mutation           |
+/// | `most_recent_commit`    | the value of the [Register]; without a TTL while it is held                 |
+/// | `most_recent_commit_at` | ballot of the latest change that is in the table                            |
+///
+/// The row for the table `system.paxos` itself, which no LWT uses, stores the [PromiseLimit]. It has a row marker if
+/// the node has ever had a transactional table.
+public final class PaxosStateRow {
+    private static final TableSchema TABLE = SystemSchema.paxos();
+    private static final int PROMISED = id("in_progress_ballot");
+    public static final int COMMITTED = id("most_recent_commit_at");
+    private static final int REGISTER = id("most_recent_commit");
+    private static final int PROPOSAL = id("proposal");
+    private static final int PROPOSED = id("proposal_ballot");
+    private static final int MICROS = 1_000_000;
+    private static final byte[] OWN_PARTITION = ownPartition();
+
+    private final RowResult result = new RowResult();
+    private final RowView row = new RowView();
+    private final ByteWriter key = new ByteWriter(128);
+    private final ByteWriter position = new ByteWriter(32);
+    private final ByteWriter value = new ByteWriter(256);
+    private final ByteWriter cell = new ByteWriter(256);
+    private final RowWriter writer = new RowWriter();
+    private final MutationWriter mutation = new MutationWriter();
+    private long promisedTimestamp; // of the cell that was read last
+
+    private static int id(String name) {
+        ColumnSchema column = TABLE.column(name);
+        if (column == null) {
+            throw new IllegalStateException("There is no column " + name);
+        }
+        return column.id();
+    }
+
+    public static UUID table() {
+        return TABLE.id();
+    }
+
+    private static byte[] ownPartition() {
+        UUID id = TABLE.id();
+        ByteWriter key = new ByteWriter(2 * Long.BYTES);
+        key.writeLong(id.getMostSignificantBits()).writeLong(id.getLeastSignificantBits());
+        ByteWriter partition = new ByteWriter(RowKeys.PARTITION_KEY_OFFSET + key.length());
+        long token = Murmur3Token.of(key.array(), 0, key.length());
+        RowKeys.writePartition(partition, token, key.array(), 0, key.length());
+        return partition.toArray();
+    }
+
+    /// Where the row of a table is within a partition. Valid until the next call.
+    public ByteWriter position(UUID table) {
+        cell.clear();
+        cell.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        position.clear();
+        TABLE.clustering()
+                .getFirst()
+                .type()
+                .encodeKey(cell.array(), 0, cell.length(), false, position);
+        return position.writeByte(RowKeys.ROW_END);
+    }
+
+    /// @param partition token, length and key in the user's table
+    PaxosState read(
+            TableStore paxos,
+            ReadContext context,
+            UUID table,
+            byte[] partition,
+            ReadMode mode,
+            long nowSeconds) {
+        return readRow(paxos, context, table, partition, mode)
+                ? state(result.array(), result.offset(), result.length(), nowSeconds)
+                : PaxosState.BLANK;
+    }
+
+    private boolean readRow(
+            TableStore paxos, ReadContext context, UUID table, byte[] partition, ReadMode mode) {
+        ByteWriter at = position(table);
+        key.clear().writeBytes(partition).writeBytes(at.array(), 0, at.length());
+        try (ReadView view = paxos.read(context)) {
+            return view.readRow(key.array(), 0, key.length(), null, mode, result);
+        }
+    }
+
+    /// The state in the row at which a cursor over `system.paxos` stands.
+    PaxosState state(RowCursor cursor, long nowSeconds) {
+        return state(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength(), nowSeconds);
+    }
+
+    /// The instance of the row at which a cursor over `system.paxos` stands.
+    static PaxosKey key(RowCursor cursor) {
+        byte[] array = cursor.keyArray();
+        int from = cursor.keyOffset();
+        int positionAt = from + RowKeys.partitionLength(array, from);
+        return new PaxosKey(
+                tableAt(array, positionAt), Arrays.copyOfRange(array, from, positionAt));
+    }
+
+    /// The table that a position in `system.paxos` names.
+    public static UUID tableAt(byte[] array, int positionAt) {
+        ByteWriter id = new ByteWriter(2 * Long.BYTES);
+        int _ = TABLE.clustering().getFirst().type().decodeKey(array, positionAt, false, id);
+        return new UUID(
+                ByteWriter.getLong(id.array(), 0), ByteWriter.getLong(id.array(), Long.BYTES));
+    }
+
+    /// The register in an encoded row of `system.paxos`, expired or not; [Register#BLANK] if it has none.
+    public Register register(byte[] array, int offset, int length) {
+        return state(array, offset, length, 0).register();
+    }
+
+    /// The latest ballot that was promised without being forced, or a later one; none if there was no such.
+    PromiseLimit.Stored limit(TableStore paxos, ReadContext context, ReadMode mode) {
+        promisedTimestamp = 0;
+        Ballot ballot = read(paxos, context, TABLE.id(), OWN_PARTITION, mode, 0).promised();
+        return new PromiseLimit.Stored(ballot, promisedTimestamp);
+    }
+
+    private PaxosState state(byte[] array, int offset, int length, long nowSeconds) {
+        row.wrap(array, offset, length);
+        Register register = Register.BLANK;
+        Ballot promised = Ballot.NONE;
+        Ballot committed = Ballot.NONE;
+        Ballot proposed = Ballot.NONE;
+        byte[] proposal = null;
+        CellView each = row.cell();
+        while (row.nextCell()) {
+            if (!each.isLive(nowSeconds)) {
+                continue;
+            }
+            int id = each.columnId();
+            int from = each.valueOffset();
+            if (id == PROMISED) {
+                promised = Ballot.read(row.array(), from);
+                promisedTimestamp = each.timestamp();
+            } else if (id == COMMITTED) {
+                committed = Ballot.read(row.array(), from);
+            } else if (id == PROPOSED) {
+                proposed = Ballot.read(row.array(), from);
+            } else if (id == PROPOSAL) {
+                proposal = Arrays.copyOfRange(row.array(), from, from + each.valueLength());
+            } else if (id == REGISTER) {
+                byte[] bytes = Arrays.copyOfRange(row.array(), from, from + each.valueLength());
+                register = new Register(each.timestamp(), bytes, !each.expires());
+            }
+        }
+        return new PaxosState(promised, accepted(proposed, proposal), committed, register);
+    }
+
+    private static @Nullable Proposal accepted(Ballot ballot, byte @Nullable [] proposal) {
+        return ballot.isNone() || proposal == null
+                ? null
+                : new Proposal(
+                        ballot,
+                        Ballot.read(proposal, 0),
+                        Arrays.copyOfRange(proposal, Ballot.BYTES, proposal.length));
+    }
+
+    /// A mutation that notes a promise. Good until the next call, as the others.
+    ByteWriter promise(UUID table, byte[] partition, int keptSeconds, Ballot ballot) {
+        begin(ballot);
+        add(PROMISED, ballot, keptSeconds);
+        return end(table, partition);
+    }
+
+    /// A mutation that notes what was accepted.
+    ByteWriter accept(UUID table, byte[] partition, int keptSeconds, Proposal proposal) {
+        Ballot ballot = proposal.ballot();
+        begin(ballot);
+        add(PROMISED, ballot, keptSeconds);
+        cell.clear();
+        proposal.origin().write(cell);
+        cell.writeBytes(proposal.change());
+        addCell(PROPOSAL, ballot, keptSeconds);
+        add(PROPOSED, ballot, keptSeconds);
+        return end(table, partition);
+    }
+
+    /// A mutation that notes that a change is in the table.
+    ///
+    /// @param register null if the change is an LWT's
+    ByteWriter commit(
+            PaxosKey instance, int keptSeconds, Ballot ballot, @Nullable RegisterChange register) {
+        begin(ballot);
+        if (register != null && register.isHeld()) {
+            writer.cell(REGISTER, ballot.micros(), register.value(), 0, register.value().length);
+        } else if (register != null) {
+            cell.clear().writeBytes(register.value());
+            addCell(REGISTER, ballot, keptSeconds);
+        }
+        add(COMMITTED, ballot, keptSeconds);
+        return end(instance.table(), instance.partition());
+    }
+
+    /// A mutation that notes, for good, that this node may have registers.
+    ByteWriter registersInUse() {
+        var _ = writer.beginLiveRow(value.clear(), 1);
+        return end(TABLE.id(), OWN_PARTITION);
+    }
+
+    boolean areRegistersInUse(TableStore paxos, ReadContext context) {
+        return readRow(paxos, context, TABLE.id(), OWN_PARTITION, ReadMode.FILL)
+                && row.wrap(result.array(), result.offset(), result.length()).hasLiveness();
+    }
+
+    ByteWriter heldRegister(PaxosKey instance, Register held) {
+        var _ = writer.beginRow(value.clear(), held.version());
+        writer.cell(REGISTER, held.version(), held.value(), 0, held.value().length);
+        return end(instance.table(), instance.partition());
+    }
+
+    ByteWriter deleteRegister(PaxosKey instance, long version, long nowSeconds) {
+        var _ =
+                writer.beginRow(value.clear(), version)
+                        .tombstone(REGISTER, version, (int) nowSeconds);
+        return end(instance.table(), instance.partition());
+    }
+
+    /// A mutation that notes up to which ballot promises are not forced.
+    ByteWriter limit(PromiseLimit.Stored limit) {
+        var _ = writer.beginRow(value.clear(), limit.timestamp());
+        limit.ballot().write(cell.clear());
+        writer.cell(PROMISED, limit.timestamp(), cell.array(), 0, cell.length());
+        return end(TABLE.id(), OWN_PARTITION);
+    }
+
+    private void begin(Ballot ballot) {
+        var _ = writer.beginRow(value.clear(), ballot.micros());
+    }
+
+    private void add(int column, Ballot ballot, int keptSeconds) {
+        ballot.write(cell.clear());
+        addCell(column, ballot, keptSeconds);
+    }
+
+    private void addCell(int column, Ballot ballot, int keptSeconds) {
+        int expiry = (int) (ballot.micros() / MICROS + keptSeconds);
+        writer.expiringCell(
+                column, ballot.micros(), keptSeconds, expiry, cell.array(), 0, cell.length());
+    }
+
+    private ByteWriter end(UUID table, byte[] partition) {
+        writer.end();
+        int keyAt = RowKeys.PARTITION_KEY_OFFSET;
+        return mutation.begin(
+                        0, RowKeys.token(partition, 0), partition, keyAt, partition.length - keyAt)
+                .entry(position(table), value)
+                .finish();
+    }
+
+    /// What its buffers hold on to.
+    int bytes() {
+        return value.array().length + cell.array().length;
+    }
+}

@@ -1,0 +1,15 @@
+package io.helenus.engine.replication.paxos;
+
+import org.jspecify.annotations.Nullable;
+
+/// An acceptor's response to a Paxos request.
+///
+/// @param isGranted whether the acceptor accepts the ballot, and so rejects all earlier ones from now on
+/// @param state the acceptor's state before the request
+/// @param rows its response to the request's read; null if there was no read, or the read failed
+@SuppressWarnings("ArrayRecordComponent") // nobody compares them
+public record Promise(boolean isGranted, PaxosState state, byte @Nullable [] rows) {
+    public Promise(boolean isGranted, PaxosState state) {
+        this(isGranted, state, null);
+    }
+}

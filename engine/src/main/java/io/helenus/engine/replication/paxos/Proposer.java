@@ -1,0 +1,252 @@
+package io.helenus.engine.replication.paxos;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The Paxos proposer of one lightweight transaction or `SERIAL` read: a state machine without I/O. Each call returns
+/// the next step; the caller performs it and passes the result to the method in the last column. One thread at a time.
+///
+/// | step     | what is to be done                                                   | then               |
+/// |----------|----------------------------------------------------------------------|--------------------|
+/// | PREPARE  | prepare [#ballot]; without one, only read the acceptors' state       | [#promised]        |
+/// | PROPOSE  | propose [#proposal]                                                  | [#voted]           |
+/// | COMMIT   | write [#proposal] to a quorum                                        | [#committed]       |
+/// | DECIDE   | read the partition and evaluate the conditions                       | [#change], [#leave]|
+/// | BACK_OFF | wait at random                                                       | [#begin]           |
+/// | APPLIED  | commit [#proposal] at the client's consistency level; done           |                    |
+/// | LEFT     | nothing: a quorum has all decided mutations                          |                    |
+/// | UNKNOWN  | nothing: the outcome cannot be determined                            |                    |
+public final class Proposer {
+    public enum Step {
+        PREPARE,
+        PROPOSE,
+        COMMIT,
+        DECIDE,
+        BACK_OFF,
+        APPLIED,
+        LEFT,
+        UNKNOWN
+    }
+
+    /// Whose change is proposed or written.
+    private enum Aim {
+        OWN,
+        ANOTHER,
+        NOTHING,
+        MISSING
+    }
+
+    /// How often a read looks whether others finish, before it has a ballot of its own, which ends theirs.
+    private static final int LOOKS_MAX = 3;
+
+    private final PaxosRules rules;
+    private final Ballots ballots;
+    private final int required;
+    private final boolean isRead;
+    private int looks;
+    private Ballot origin = Ballot.NONE;
+    private Ballot ballot = Ballot.NONE;
+    private Ballot seen = Ballot.NONE;
+    private @Nullable Proposal proposal;
+    private Aim aim = Aim.NOTHING;
+
+    /// The first ballot in which the own change was perhaps accepted by somebody, but not by enough.
+    private Ballot doubtful = Ballot.NONE;
+
+    private Ballot promisedBefore = Ballot.NONE; // the latest of any replica
+    private Ballot committed = Ballot.NONE; // the latest of any replica
+    private Ballot ended = Ballot.NONE; // for all replicas
+    private boolean areRowsCurrent;
+
+    /// @param required replicas that have to take part: any two such sets have one in common
+    /// @param isRead whether it changes nothing of its own
+    public Proposer(PaxosRules rules, Ballots ballots, int required, boolean isRead) {
+        this.rules = rules;
+        this.ballots = ballots;
+        this.required = required;
+        this.isRead = isRead;
+    }
+
+    /// A proposer for another write to the partition, whose ballots are later than all that this one has seen.
+    Proposer next(int quorum) {
+        Proposer next = new Proposer(rules, ballots, quorum, false);
+        next.seen = Ballot.latest(seen, ballot);
+        return next;
+    }
+
+    /// None if it only looks.
+    public Ballot ballot() {
+        return ballot;
+    }
+
+    public Proposal proposal() {
+        Proposal present = proposal;
+        if (present == null) {
+            throw new IllegalStateException("Nothing is proposed");
+        }
+        return present;
+    }
+
+    /// At [Step#DECIDE], whether the rows that came with the promises are what a read of a quorum would find now.
+    public boolean areRowsCurrent() {
+        return areRowsCurrent;
+    }
+
+    /// Whether the change of this request may be decided yet, or may have been.
+    public boolean isDoubtful() {
+        return !doubtful.isNone();
+    }
+
+    /// Begins, or begins again.
+    public Step begin() {
+        if (isRead && looks < LOOKS_MAX) {
+            looks++;
+            return Step.PREPARE;
+        }
+        ballot = ballots.after(seen);
+        origin = origin.isNone() ? ballot : origin;
+        return Step.PREPARE;
+    }
+
+    /// Takes what replicas have answered: enough to go on, or all that there is.
+    public Step promised(List<Promise> promises) {
+        int granted = 0;
+        areRowsCurrent = false;
+        Proposal accepted = null;
+        promisedBefore = Ballot.NONE;
+        committed = Ballot.NONE;
+        for (Promise promise : promises) {
+            PaxosState state = promise.state();
+            seen = Ballot.latest(seen, state.latest());
+            if (promise.isGranted()) {
+                granted++;
+                promisedBefore = Ballot.latest(promisedBefore, state.promised());
+                committed = Ballot.latest(committed, state.committed());
+                accepted = later(accepted, state.accepted());
+            }
+        }
+        return granted < required ? Step.BACK_OFF : goOn(promises, accepted);
+    }
+
+    private static @Nullable Proposal later(@Nullable Proposal a, @Nullable Proposal b) {
+        return a == null || b != null && b.ballot().isAfter(a.ballot()) ? b : a;
+    }
+
+    /// @param accepted last by any of them
+    private Step goOn(List<Promise> promises, @Nullable Proposal accepted) {
+        if (isDoubtful()) {
+            if (accepted != null
+                    && accepted.origin().equals(origin)
+                    && !committed.isAfter(accepted.ballot())) {
+                if (!accepted.ballot().isAfter(committed)) {
+                    proposal = accepted; // somebody has finished it
+                    return Step.APPLIED;
+                }
+                return propose(accepted.change(), origin, Aim.OWN);
+            }
+            if (committed.isAfter(doubtful)) {
+                return Step.UNKNOWN; // somebody may have finished it before that
+            }
+        }
+        if (accepted != null && rules.isHalfDone(accepted, committed)) {
+            return ballot.isNone()
+                    ? Step.BACK_OFF
+                    : propose(accepted.change(), accepted.origin(), Aim.ANOTHER);
+        }
+        boolean isMissing = false;
+        areRowsCurrent = true;
+        ended = Ballot.latest(seen, committed);
+        for (Promise promise : promises) {
+            if (promise.isGranted()) {
+                isMissing |= rules.isMissing(promise.state().committed(), committed);
+                areRowsCurrent &= rules.areRowsCurrent(promise.state(), committed);
+                ended = Ballot.earliest(ended, promise.state().ended());
+            }
+        }
+        // Who has proposed something since has seen to it that a quorum has it.
+        if (isMissing && accepted != null && accepted.ballot().equals(committed)) {
+            proposal = accepted;
+            aim = Aim.MISSING;
+            return Step.COMMIT;
+        }
+        return decide();
+    }
+
+    private Step decide() {
+        return isRead ? leave() : Step.DECIDE;
+    }
+
+    private Step propose(byte[] change, Ballot ofRequest, Aim what) {
+        proposal = new Proposal(ballot, ofRequest, change);
+        aim = what;
+        return Step.PROPOSE;
+    }
+
+    /// Changes the partition, after [Step#DECIDE].
+    public Step change(byte[] change) {
+        return propose(change, origin, Aim.OWN);
+    }
+
+    /// Changes nothing, after [Step#DECIDE].
+    public Step leave() {
+        if (rules.isQuiet(promisedBefore, ended)) {
+            return Step.LEFT;
+        }
+        if (ballot.isNone()) {
+            return Step.BACK_OFF;
+        }
+        // Else what an earlier ballot has left somewhere might still be finished.
+        proposal = Proposal.nothing(ballot, origin);
+        aim = Aim.NOTHING;
+        return Step.PROPOSE;
+    }
+
+    /// After [Step#LEFT], what ends the own ballot, so that the next request need not find out whether something was
+    /// proposed in it. It may get lost. Null if nothing is left to end.
+    public @Nullable Proposal ending() {
+        boolean hasProposed = proposal != null && proposal.ballot().equals(ballot);
+        return ballot.isNone() || hasProposed ? null : Proposal.nothing(ballot, origin);
+    }
+
+    /// As [#voted(int, int, int, Ballot)], from the responses to a proposal.
+    Step voted(List<Promise> responses, int asked) {
+        Ballot latest = Ballot.NONE;
+        int accepted = 0;
+        for (Promise response : responses) {
+            accepted += response.isGranted() ? 1 : 0;
+            latest = Ballot.latest(latest, response.state().latest());
+        }
+        return voted(accepted, responses.size() - accepted, asked, latest);
+    }
+
+    /// Takes the votes: enough to go on, or all that there are.
+    ///
+    /// @param asked how many were asked
+    /// @param latest ballot that any of them has heard of
+    public Step voted(int accepted, int refused, int asked, Ballot latest) {
+        seen = Ballot.latest(seen, latest);
+        if (accepted >= required) {
+            return switch (aim) {
+                case OWN -> Step.APPLIED;
+                case ANOTHER -> Step.COMMIT;
+                case NOTHING -> Step.LEFT;
+                case MISSING -> throw new IllegalStateException("Nothing was proposed");
+            };
+        }
+        if (aim == Aim.OWN && refused < asked && !isDoubtful()) {
+            doubtful = ballot;
+        }
+        return Step.BACK_OFF;
+    }
+
+    /// A quorum has the proposal.
+    public Step committed() {
+        if (aim == Aim.MISSING) {
+            areRowsCurrent = false;
+            ended = Ballot.latest(ended, committed);
+            return decide();
+        }
+        doubtful = Ballot.NONE; // what was decided is later, and not the own change
+        return begin();
+    }
+}

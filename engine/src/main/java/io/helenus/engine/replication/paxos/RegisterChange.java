@@ -1,0 +1,57 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The value of a proposal that replaces a partition's register, and may write to the partition in the same commit log
+/// record. The value of an LWT's proposal is a bare mutation, which never starts with this tag.
+///
+/// | field    | type   | meaning                |
+/// |----------|--------|------------------------|
+/// | tag      | u8     | `7f`, also the version |
+/// | flags    | u8     | 1 held, 2 synced       |
+/// | value    | u32, n |                        |
+/// | mutation | …      | to the end             |
+///
+/// @param isHeld whether the value stands for unfinished work; it does not expire then
+/// @param isSynced whether the proposer waits until a quorum has fsynced the commit; required with a mutation. Otherwise a
+///     replica may lose the commit, and the next proposer repeats it from the accepted proposal
+/// @param mutation empty for none
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record RegisterChange(byte[] value, boolean isHeld, boolean isSynced, byte[] mutation) {
+    private static final byte TAG = 0x7f;
+    private static final int HELD = 1;
+    private static final int SYNCED = 2;
+    private static final int VALUE_AT = 2 + Integer.BYTES;
+
+    byte[] encode() {
+        return new ByteWriter(VALUE_AT + value.length + mutation.length)
+                .writeByte(TAG)
+                .writeByte((isHeld ? HELD : 0) | (isSynced ? SYNCED : 0))
+                .writeInt(value.length)
+                .writeBytes(value)
+                .writeBytes(mutation)
+                .toArray();
+    }
+
+    static boolean isValueOf(Proposal proposal) {
+        return proposal.change().length >= VALUE_AT && proposal.change()[0] == TAG;
+    }
+
+    /// Null for the proposal of an LWT.
+    static @Nullable RegisterChange of(Proposal proposal) {
+        if (!isValueOf(proposal)) {
+            return null;
+        }
+        byte[] bytes = proposal.change();
+        int end = VALUE_AT + ByteWriter.getInt(bytes, 2);
+        Objects.checkFromToIndex(VALUE_AT, end, bytes.length);
+        return new RegisterChange(
+                Arrays.copyOfRange(bytes, VALUE_AT, end),
+                (bytes[1] & HELD) != 0,
+                (bytes[1] & SYNCED) != 0,
+                Arrays.copyOfRange(bytes, end, bytes.length));
+    }
+}

@@ -1,0 +1,89 @@
+package io.helenus.engine.replication.paxos;
+
+import io.helenus.engine.replication.request.ResponseWaiter;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+
+/// Runs [RegisterRequest]s concurrently on the thread that creates it, which blocks, until a deadline.
+public final class RegisterSession {
+    private final PaxosRequests paxos;
+    private final long deadlineNanos;
+    private final Predicate<byte[]> isDecodable;
+    private final ResponseWaiter waiter;
+
+    RegisterSession(
+            PaxosRequests paxos,
+            Predicate<byte[]> isDecodable,
+            ResponseWaiter waiter,
+            long timeoutNanos) {
+        this.isDecodable = isDecodable;
+        this.waiter = waiter;
+        this.paxos = paxos;
+        deadlineNanos = paxos.nanoTime().getAsLong() + timeoutNanos;
+    }
+
+    PaxosRequests paxos() {
+        return paxos;
+    }
+
+    boolean isDecodable(byte[] value) {
+        return isDecodable.test(value);
+    }
+
+    public ResponseWaiter waiter() {
+        return waiter;
+    }
+
+    public long nanosLeft() {
+        return deadlineNanos - paxos.nanoTime().getAsLong();
+    }
+
+    /// Returns when all requests have an outcome. An exception of an update function passes through.
+    public void await(List<RegisterRequest> requests) {
+        while (true) {
+            boolean isOver = true;
+            for (RegisterRequest request : requests) {
+                isOver &= request.advance();
+            }
+            if (isOver) {
+                return;
+            }
+            waiter.await(() -> isAnyReady(requests));
+        }
+    }
+
+    private static boolean isAnyReady(List<RegisterRequest> requests) {
+        for (RegisterRequest request : requests) {
+            if (request.isReady()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Waits for a condition whose change wakes [#waiter], but not beyond the deadline.
+    ///
+    /// @return whether it holds
+    public boolean await(BooleanSupplier condition, long nanosMax) {
+        if (!condition.getAsBoolean()) {
+            AtomicBoolean isLate = new AtomicBoolean();
+            ResponseWaiter waiting = waiter;
+            paxos.timer()
+                    .after(
+                            Math.min(nanosMax, nanosLeft()),
+                            () -> {
+                                isLate.set(true);
+                                waiting.wake();
+                            });
+            waiter.await(() -> isLate.get() || condition.getAsBoolean());
+        }
+        return condition.getAsBoolean();
+    }
+
+    /// Sleeps for a random time between half of `nanosMax` and all of it.
+    public void backOff(long nanosMax) {
+        boolean _ = await(() -> false, paxos.random().nextLong(nanosMax / 2, nanosMax));
+    }
+}

@@ -1,0 +1,39 @@
+/// Enforces the table option `per_partition_rate_limit`, and reports each request to the hot partition sketch.
+///
+/// | class | purpose |
+/// |---|---|
+/// | `PartitionAdmission` | the entry point: admits or rejects a client's read or write |
+/// | `PartitionRateLimiter` | charges requests to token buckets, and exchanges their usage with the other nodes |
+/// | `TokenBuckets` | a fixed-size table of token buckets |
+///
+/// The query layer calls `PartitionAdmission` once per request, on the request's thread, before it reads from or writes
+/// to any replica. Replicas check nothing. A rejected write therefore reaches no replica, hint, batchlog or view, and
+/// hint replay, repair, streaming and view updates are never limited.
+///
+/// # The cluster-wide limit
+///
+/// Every coordinator has its own copy of a partition's token bucket, which refills at the full rate and holds one
+/// second of requests. It charges the requests that it admits to its copy, and reports them to all live nodes, which
+/// charge them to theirs. A copy can go into debt that way, and rejects requests until the refill has repaid it. All
+/// copies are charged with all requests, so together they admit the configured rate. No request waits for another node,
+/// and no node owns a bucket.
+///
+/// Usage is measured as the time that the refill takes to replace it: one second divided by the limit, per request. A
+/// node reports a bucket within 50 ms once its unreported usage reaches a quarter of a second divided by the number of
+/// nodes. Partitions far below their limit thus cause few messages, and all unreported usage together is less than a
+/// quarter of a bucket. A lost report is not repeated.
+///
+/// # Message format
+///
+/// The payload of the one-way verb `PARTITION_USAGE` is a sequence of up to 4,000 entries:
+///
+/// | field | bytes | meaning |
+/// |---|--:|---|
+/// | bucket | 8 | hash of the table id, token, operation and limit; see `PartitionAdmission` |
+/// | usage | 8 | nanoseconds |
+///
+/// The option requires feature level 3, so every node knows the verb.
+@NullMarked
+package io.helenus.engine.replication.ratelimit;
+
+import org.jspecify.annotations.NullMarked;

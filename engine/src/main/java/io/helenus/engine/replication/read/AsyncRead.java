@@ -1,0 +1,82 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.sstable.model.BlockNotCachedException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// A replicated read that no thread waits for: the request runs again when the replicas have responded.
+///
+/// That completes most reads. If the replicas disagree or have more data, the read throws and restarts on a virtual
+/// thread.
+///
+/// Responses arrive on any thread. Afterwards one thread at a time reads the rows.
+public final class AsyncRead implements ResponseWaiter {
+    private final ReadCommand command;
+    private final ReplicaReadMerger rows;
+    private @Nullable Runnable next; // guarded by this
+
+    private AsyncRead(ReplicaClient calls, ReadCommand command, ConsistencyLevel level) {
+        this.command = command;
+        rows = new ReplicaReadMerger(calls, command, level, this);
+    }
+
+    /// @return null if one question would not do
+    static @Nullable AsyncRead ask(
+            ReplicaClient calls, ReadCommand command, ConsistencyLevel level) {
+        if (command.kind() == ReadCommand.Kind.SCAN) {
+            return null;
+        }
+        AsyncRead asked = new AsyncRead(calls, command.copy(), level);
+        return asked.rows.askForAll() ? asked : null;
+    }
+
+    /// Has something done once the replicas have answered, or it is known that they will not: perhaps at once, on this
+    /// thread.
+    public void whenAnswered(Runnable then) {
+        synchronized (this) {
+            next = then;
+        }
+        wake();
+    }
+
+    /// The memory that the read holds while it waits for the other replicas.
+    public int heldBytes() {
+        return (int) Math.min(rows.earlyBytes(), Integer.MAX_VALUE / 2);
+    }
+
+    @Override
+    public void wake() {
+        Runnable then;
+        synchronized (this) {
+            then = next;
+            if (then == null || !rows.areAnswered()) {
+                return;
+            }
+            next = null;
+        }
+        then.run();
+    }
+
+    @Override
+    public boolean mayTakeTime() {
+        return false;
+    }
+
+    @Override
+    public void await(BooleanSupplier done) {
+        if (!done.getAsBoolean()) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+    }
+
+    /// @param again what is read now: the schema may have changed since it was asked for
+    RowAccess open(ReadCommand again) {
+        if (!command.readsTheSameAs(again)) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,89 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Half-open range of positions within a partition.
+public final class PositionRange {
+    private final byte[] start;
+    private final byte[] end;
+
+    public PositionRange(byte[] start, byte[] end) {
+        this.start = start;
+        this.end = end;
+    }
+
+    /// All rows of a partition, but for the static one.
+    public static PositionRange rows() {
+        return new PositionRange(
+                new byte[] {RowKeys.BOUND_BEFORE}, new byte[] {RowKeys.BOUND_AFTER});
+    }
+
+    /// One row with its elements, whose keys begin with the row's.
+    public static PositionRange row(byte[] position) {
+        byte[] end = position.clone();
+        end[end.length - 1]++;
+        return new PositionRange(position, end);
+    }
+
+    /// Searches ascending ranges that do not overlap for a position.
+    ///
+    /// @return the index of the range that contains it, or else `-(index of the next range) - 1`
+    public static int search(List<PositionRange> ranges, byte[] array, int from, int to) {
+        int low = 0;
+        int high = ranges.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            PositionRange range = ranges.get(middle);
+            if (Arrays.compareUnsigned(array, from, to, range.start, 0, range.start.length) < 0) {
+                high = middle - 1;
+            } else if (Arrays.compareUnsigned(array, from, to, range.end, 0, range.end.length)
+                    >= 0) {
+                low = middle + 1;
+            } else {
+                return middle;
+            }
+        }
+        return -low - 1;
+    }
+
+    /// The same positions as ascending ranges that do not overlap.
+    public static List<PositionRange> union(List<PositionRange> ranges) {
+        List<PositionRange> sorted = new ArrayList<>(ranges);
+        sorted.sort((a, b) -> Arrays.compareUnsigned(a.start, b.start));
+        List<PositionRange> union = new ArrayList<>(sorted.size());
+        for (PositionRange range : sorted) {
+            if (union.isEmpty() || Arrays.compareUnsigned(union.getLast().end, range.start) <= 0) {
+                union.add(range);
+            } else if (Arrays.compareUnsigned(union.getLast().end, range.end) < 0) {
+                union.add(new PositionRange(union.removeLast().start, range.end));
+            }
+        }
+        return union;
+    }
+
+    /// Not to be changed.
+    public byte[] start() {
+        return start;
+    }
+
+    /// Not to be changed.
+    public byte[] end() {
+        return end;
+    }
+
+    /// What of it is at or after a position, or before it in reverse; null if there is nothing.
+    @Nullable PositionRange from(byte[] position, boolean reversed) {
+        byte[] first = start;
+        byte[] last = end;
+        if (reversed) {
+            last = Arrays.compareUnsigned(position, end) < 0 ? position : end;
+        } else {
+            first = Arrays.compareUnsigned(position, start) > 0 ? position : start;
+        }
+        return Arrays.compareUnsigned(first, last) < 0 ? new PositionRange(first, last) : null;
+    }
+}

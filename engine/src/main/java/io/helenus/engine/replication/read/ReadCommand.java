@@ -1,0 +1,312 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The complete description of a read, built before the read starts. It selects one of:
+///
+/// - a single row, by its key;
+/// - the same ranges of positions in each of several partitions;
+/// - a range of keys across the table.
+///
+/// The owning thread refills it for each read, and does not change it until that read has ended.
+public final class ReadCommand {
+    public enum Kind {
+        ROW,
+        PARTITIONS,
+        SCAN
+    }
+
+    /// That another node sends at a time, if nothing else is said.
+    private static final int ROWS_MAX = 10_000;
+
+    /// After all keys: a token of all ones, and the longest partition key of ones.
+    public static final byte[] RING_END = ringEnd();
+
+    private final ByteWriter key = new ByteWriter(256);
+    private final ByteWriter endKey = new ByteWriter(256);
+    private @Nullable ReplicatedTable table;
+    private int @Nullable [] columns;
+    private @Nullable BitSet unneeded;
+    private Kind kind = Kind.ROW;
+    private boolean reversed;
+    private @Nullable List<byte[]> partitionKeys; // null if `key` is the prefix of the only one
+    private int prefixOf; // the partition whose prefix is in `key`
+    private List<PositionRange> positions = List.of();
+    private @Nullable List<PositionRange> positionsOfFirst;
+    private int rowsMax;
+    private List<IndexSearch> searches = List.of();
+    private @Nullable IndexSearch nearest;
+
+    private static byte[] ringEnd() {
+        byte[] end = new byte[RowKeys.PARTITION_KEY_OFFSET + RowKeys.PARTITION_KEY_BYTES_MAX + 1];
+        Arrays.fill(end, (byte) 0xff);
+        return end;
+    }
+
+    private void start(Kind what, ReplicatedTable ofTable, int @Nullable [] wantedColumns) {
+        kind = what;
+        table = ofTable;
+        columns = wantedColumns;
+        unneeded = null;
+        reversed = false;
+        partitionKeys = null;
+        prefixOf = 0;
+        positions = List.of();
+        positionsOfFirst = null;
+        rowsMax = ROWS_MAX;
+        searches = List.of();
+        nearest = null;
+        key.clear();
+        endKey.clear();
+    }
+
+    /// Says how many rows will do, most likely: another node sends no more at a time.
+    public void expectRows(int count) {
+        rowsMax = Math.clamp(count, 1, ROWS_MAX);
+    }
+
+    /// Lets replicas omit the content of columns that the reader does not use.
+    ///
+    /// @param columnIds null for none; must not be modified
+    public void omit(@Nullable BitSet columnIds) {
+        unneeded = columnIds;
+    }
+
+    @Nullable BitSet unneeded() {
+        return unneeded;
+    }
+
+    /// Rows are of no interest that one of these does not mean: they may be left out.
+    public void narrow(List<IndexSearch> some) {
+        searches = some;
+    }
+
+    /// Of the rows in a range those will do that have vectors near to another one. After [#narrow]; again if these were
+    /// too few, with more of them.
+    ///
+    /// @param search null for all rows
+    public void seekNearest(@Nullable IndexSearch search) {
+        nearest = search;
+    }
+
+    /// Whether indexes say where to look.
+    public boolean isNarrowed() {
+        return nearest != null || !searches.isEmpty();
+    }
+
+    public boolean seeksNearest() {
+        return nearest != null;
+    }
+
+    @Nullable IndexSearch nearest() {
+        return nearest;
+    }
+
+    List<IndexSearch> searches() {
+        return searches;
+    }
+
+    public int rowsMax() {
+        return rowsMax;
+    }
+
+    /// Reads one row of a table without multi-cell columns.
+    ///
+    /// @param wantedColumns ids, ascending
+    /// @return takes the row's key
+    public ByteWriter row(ReplicatedTable ofTable, int[] wantedColumns) {
+        start(Kind.ROW, ofTable, wantedColumns);
+        return key;
+    }
+
+    /// Reads one partition, at the given positions, which are in order.
+    ///
+    /// @param backwards from the last to the first
+    /// @return takes the prefix of the partition
+    public ByteWriter partition(
+            ReplicatedTable ofTable,
+            int @Nullable [] wantedColumns,
+            List<PositionRange> at,
+            boolean backwards) {
+        start(Kind.PARTITIONS, ofTable, wantedColumns);
+        positions = at;
+        reversed = backwards;
+        return key;
+    }
+
+    /// Reads several partitions one after the other, each at the given positions.
+    public void partitions(
+            ReplicatedTable ofTable,
+            int @Nullable [] wantedColumns,
+            List<byte[]> keys,
+            List<PositionRange> at,
+            boolean backwards) {
+        start(Kind.PARTITIONS, ofTable, wantedColumns);
+        partitionKeys = keys;
+        prefixOf = -1;
+        positions = at;
+        reversed = backwards;
+    }
+
+    /// The first partition was read up to a position before.
+    ///
+    /// @param position where to go on, or, backwards, before which
+    public void resumeAt(byte[] position) {
+        List<PositionRange> left = new ArrayList<>(positions.size());
+        for (PositionRange range : positions) {
+            PositionRange rest = range.from(position, reversed);
+            if (rest != null) {
+                left.add(rest);
+            }
+        }
+        positionsOfFirst = left;
+    }
+
+    /// Reads all rows of a range of tokens.
+    ///
+    /// @param lastToken inclusive
+    /// @return has the key to begin with, which may be written anew
+    public ByteWriter scan(
+            ReplicatedTable ofTable,
+            int @Nullable [] wantedColumns,
+            long firstToken,
+            long lastToken) {
+        start(Kind.SCAN, ofTable, wantedColumns);
+        key.writeLong(firstToken ^ Long.MIN_VALUE);
+        long end = (lastToken ^ Long.MIN_VALUE) + 1;
+        if (end == 0) {
+            endKey.writeBytes(RING_END);
+        } else {
+            endKey.writeLong(end);
+        }
+        return key;
+    }
+
+    public ReplicatedTable table() {
+        if (table == null) {
+            throw new IllegalStateException("The read command has not been initialised");
+        }
+        return table;
+    }
+
+    int @Nullable [] columns() {
+        return columns;
+    }
+
+    public Kind kind() {
+        return kind;
+    }
+
+    boolean reversed() {
+        return reversed;
+    }
+
+    /// The key of the row, or at which a scan begins.
+    public ByteWriter key() {
+        return key;
+    }
+
+    ByteWriter endKey() {
+        return endKey;
+    }
+
+    /// How many partitions are read by their keys: none for an empty `IN`.
+    public int partitions() {
+        return partitionKeys == null ? 1 : partitionKeys.size();
+    }
+
+    /// Token, length and key of a partition. Good until the next call.
+    public ByteWriter prefix(int partition) {
+        if (partitionKeys != null && partition != prefixOf) {
+            byte[] partitionKey = partitionKeys.get(partition);
+            key.clear();
+            RowKeys.writePartition(
+                    key,
+                    Murmur3Token.of(partitionKey, 0, partitionKey.length),
+                    partitionKey,
+                    0,
+                    partitionKey.length);
+            prefixOf = partition;
+        }
+        return key;
+    }
+
+    /// A copy of the token, length and key of a partition, also for a command of one row.
+    public byte[] partitionOf(int partition) {
+        byte[] array = (kind == Kind.ROW ? key : prefix(partition)).array();
+        return Arrays.copyOf(array, RowKeys.partitionLength(array, 0));
+    }
+
+    /// The positions that are read of a partition, in order.
+    public List<PositionRange> positions(int partition) {
+        List<PositionRange> ofFirst = positionsOfFirst;
+        return partition == 0 && ofFirst != null ? ofFirst : positions;
+    }
+
+    /// For as long as somebody needs it.
+    public ReadCommand copy() {
+        ReadCommand copy = new ReadCommand();
+        copy.start(kind, table(), columns);
+        copy.unneeded = unneeded;
+        copy.reversed = reversed;
+        copy.partitionKeys = partitionKeys;
+        copy.prefixOf = prefixOf;
+        copy.positions = positions;
+        copy.positionsOfFirst = positionsOfFirst;
+        copy.rowsMax = rowsMax;
+        copy.searches = searches;
+        copy.nearest = nearest;
+        copy.key.writeBytes(key.array(), 0, key.length());
+        copy.endKey.writeBytes(endKey.array(), 0, endKey.length());
+        return copy;
+    }
+
+    /// Whether another one of the same statement and values, made later, looks at the same rows.
+    public boolean readsTheSameAs(ReadCommand other) {
+        if (kind != other.kind
+                || !table().isAskedAs(other.table())
+                || !Objects.equals(unneeded, other.unneeded)
+                || partitions() != other.partitions()) {
+            return false;
+        }
+        for (int i = 0; i < partitions(); i++) {
+            ByteWriter mine = kind == Kind.ROW ? key : prefix(i);
+            ByteWriter theirs = kind == Kind.ROW ? other.key : other.prefix(i);
+            if (!Arrays.equals(mine.array(), 0, mine.length(), theirs.array(), 0, theirs.length())
+                    || !samePositions(positions(i), other.positions(i))) {
+                return false;
+            }
+        }
+        return reversed == other.reversed;
+    }
+
+    private static boolean samePositions(List<PositionRange> some, List<PositionRange> others) {
+        boolean same = some.size() == others.size();
+        for (int i = 0; i < some.size() && same; i++) {
+            same =
+                    Arrays.equals(some.get(i).start(), others.get(i).start())
+                            && Arrays.equals(some.get(i).end(), others.get(i).end());
+        }
+        return same;
+    }
+
+    /// Lets go of the table and of a statement's values.
+    void clear() {
+        table = null;
+        partitionKeys = null;
+        positions = List.of();
+        positionsOfFirst = null;
+        searches = List.of();
+        nearest = null;
+    }
+}

@@ -1,0 +1,346 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.replica.IncrementResolver;
+import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
+import io.helenus.engine.replication.request.BlockingWaiter;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.RowResult;
+import io.helenus.engine.storage.index.format.CommonPlaces;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.index.format.PlaceList;
+import io.helenus.engine.storage.index.format.Places;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.PartitionBatch;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import org.jspecify.annotations.Nullable;
+
+/// Executes read commands, locally or on the replicas. Belongs to one thread, which reuses it from read to read.
+public final class ReadExecutor implements AutoCloseable {
+    private static final byte[] STATICS_START = {RowKeys.POSITION_STATIC};
+    private static final byte[] STATICS_END = {RowKeys.POSITION_STATIC + 1};
+
+    private final ReadContext context;
+    private final Local local = new Local();
+    private final IncrementResolver increments;
+    private final ReplicaClient calls;
+    private @Nullable ReadProfile profile;
+
+    public ReadExecutor(ReadContext context, ReplicaClient calls) {
+        this.context = context;
+        increments = new IncrementResolver(context);
+        this.calls = calls;
+    }
+
+    /// Finds what a command reads: pins it, or asks the replicas.
+    ///
+    /// @param mayWait for disks and other nodes; else this and its cursors throw
+    ///     [io.helenus.sstable.model.BlockNotCachedException]
+    public RowAccess open(ReadCommand command, ConsistencyLevel level, boolean mayWait) {
+        if (isHere(command, level)) {
+            return local.open(command, mayWait);
+        }
+        if (!mayWait) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+        return openOnReplicas(command, level);
+    }
+
+    /// As [#open], but as a replicated read, which replaces each replica that fails. Waits for other nodes.
+    public RowAccess openOnReplicas(ReadCommand command, ConsistencyLevel level) {
+        return new ReplicaReadMerger(calls, command, level, new BlockingWaiter())
+                .charged()
+                .profiledBy(profile);
+    }
+
+    /// Records the blocking reads from now on in a profile.
+    ///
+    /// @param into null to stop
+    public void profile(@Nullable ReadProfile into) {
+        profile = into;
+        context.collectGenerations(into == null ? null : into.localGenerations());
+    }
+
+    /// The node's monotonic clock.
+    public long nanoTime() {
+        return calls.lateAnswers().nanoTime();
+    }
+
+    /// Asks the replicas for what a command reads, and waits for nothing.
+    ///
+    /// @return null if nobody has to be asked, or one question would not do
+    public @Nullable AsyncRead ask(ReadCommand command, ConsistencyLevel level) {
+        return isHere(command, level) ? null : AsyncRead.ask(calls, command, level);
+    }
+
+    /// Finds what was asked for.
+    ///
+    /// @param command says the same as the one that asked; else this throws, as the cursors do if there is more to ask,
+    ///     [io.helenus.sstable.model.BlockNotCachedException]
+    public RowAccess open(ReadCommand command, AsyncRead asked) {
+        return asked.open(command);
+    }
+
+    /// Whether this node may answer alone.
+    public static boolean isHere(ReadCommand command, ConsistencyLevel level) {
+        KeyspaceReplicas replicas = command.table().replicas();
+        if (replicas.areHereOnly() || command.partitions() == 0) {
+            return true;
+        }
+        if (replicas.required(level) != 1) {
+            return false;
+        }
+        return switch (command.kind()) {
+            case ROW -> replicas.of(RowKeys.token(command.key().array(), 0)).hasSelf();
+            case PARTITIONS -> {
+                boolean isHere = true;
+                for (int i = 0; i < command.partitions() && isHere; i++) {
+                    isHere = replicas.of(RowKeys.token(command.prefix(i).array(), 0)).hasSelf();
+                }
+                yield isHere;
+            }
+            case SCAN -> replicas.areAllHere();
+        };
+    }
+
+    /// Begins a round of [#prefetch] calls, for at most [PartitionBatch#CAPACITY] partitions in all.
+    public void beginPrefetch() {
+        context.filePrefetcher().clear();
+    }
+
+    /// Prepares this node's data for the row reads that this thread performs next.
+    ///
+    /// @return whether the table is large enough for that to pay
+    public boolean prefetch(ReplicatedTable table, PartitionBatch batch) {
+        try (ReadView view = table.store().read(context)) {
+            return view.prefetch(batch);
+        }
+    }
+
+    public void endPrefetch() {
+        context.filePrefetcher().run();
+    }
+
+    /// How many files have been looked into.
+    public int looks() {
+        return context.looks();
+    }
+
+    /// Resolves additions to counters with what it reads.
+    public IncrementResolver increments() {
+        return increments;
+    }
+
+    /// What its buffers hold on to.
+    public long bytes() {
+        return local.result.array().length + increments.bytes();
+    }
+
+    /// Gives up its pins. Between reads.
+    @Override
+    public void close() {
+        context.close();
+    }
+
+    /// Of this node's own rows.
+    private final class Local implements RowAccess {
+        private final RowResult result = new RowResult();
+        private final ByteWriter start = new ByteWriter(256);
+        private final ByteWriter end = new ByteWriter(256);
+        private @Nullable ReadView view;
+        private @Nullable ReadCommand command;
+        private ReadMode mode = ReadMode.CACHED;
+        private boolean hasFarther;
+
+        RowAccess open(ReadCommand wanted, boolean mayWait) {
+            command = wanted;
+            boolean isScan = wanted.kind() == ReadCommand.Kind.SCAN;
+            mode = !mayWait ? ReadMode.CACHED : isScan ? ReadMode.SCAN : ReadMode.FILL;
+            view = wanted.table().store().read(context);
+            hasFarther = false;
+            return this;
+        }
+
+        private ReadView view() {
+            if (view == null) {
+                throw new IllegalStateException("Not open");
+            }
+            return view;
+        }
+
+        private ReadCommand command() {
+            if (command == null) {
+                throw new IllegalStateException("Not open");
+            }
+            return command;
+        }
+
+        @Override
+        public boolean row() {
+            ReadCommand wanted = command();
+            ByteWriter key = wanted.key();
+            return view().readRow(key.array(), 0, key.length(), wanted.columns(), mode, result);
+        }
+
+        @Override
+        public byte[] rowArray() {
+            return result.array();
+        }
+
+        @Override
+        public int rowOffset() {
+            return result.offset();
+        }
+
+        @Override
+        public int rowLength() {
+            return result.length();
+        }
+
+        @Override
+        public RowCursor statics(int partition) {
+            ReadCommand wanted = command();
+            ByteWriter key;
+            int prefixLength;
+            if (wanted.kind() == ReadCommand.Kind.SCAN) {
+                key = wanted.key();
+                prefixLength = RowKeys.partitionLength(key.array(), 0);
+            } else {
+                key = wanted.prefix(partition);
+                prefixLength = key.length();
+            }
+            return cursor(key, prefixLength, STATICS_START, STATICS_END, false);
+        }
+
+        @Override
+        public RowCursor range(int partition, int range) {
+            ReadCommand wanted = command();
+            ByteWriter prefix = wanted.prefix(partition);
+            PositionRange positions = wanted.positions(partition).get(range);
+            if (wanted.isNarrowed() && !wanted.reversed()) {
+                start.clear().writeBytes(prefix.array(), 0, prefix.length());
+                end.clear().writeBytes(prefix.array(), 0, prefix.length());
+                start.writeBytes(positions.start());
+                end.writeBytes(positions.end());
+                RowCursor narrowed = narrowed(start.toArray(), end.toArray(), false);
+                if (narrowed != null) {
+                    return narrowed;
+                }
+            }
+            return cursor(
+                    prefix, prefix.length(), positions.start(), positions.end(), wanted.reversed());
+        }
+
+        private RowCursor cursor(
+                ByteWriter key, int prefixLength, byte[] from, byte[] to, boolean reversed) {
+            start.clear().writeBytes(key.array(), 0, prefixLength).writeBytes(from);
+            end.clear().writeBytes(key.array(), 0, prefixLength).writeBytes(to);
+            return cursor(start, end, reversed);
+        }
+
+        @Override
+        public RowCursor scan() {
+            ReadCommand wanted = command();
+            if (wanted.isNarrowed()) {
+                boolean hasStatics = wanted.table().hasStatic();
+                RowCursor narrowed =
+                        narrowed(wanted.key().toArray(), wanted.endKey().toArray(), hasStatics);
+                if (narrowed != null) {
+                    return narrowed;
+                }
+            }
+            return cursor(command().key(), command().endKey(), false);
+        }
+
+        /// Null if no index makes it shorter.
+        private @Nullable RowCursor narrowed(byte[] from, byte[] to, boolean withStatics) {
+            ReadMode readMode = mode == ReadMode.SCAN ? ReadMode.FILL : mode;
+            Places places = places(readMode);
+            IndexSearch nearest = command().nearest();
+            if (nearest != null && (places == null || areMany(places, nearest.count()))) {
+                PlaceList near = view().nearest(nearest, from, to);
+                hasFarther |= near.count() >= nearest.count();
+                places = near;
+            } else if (nearest != null) {
+                places = places(readMode); // from the first on
+            }
+            return places == null ? null : view().narrowed(places, from, to, withStatics, readMode);
+        }
+
+        /// Whether it takes longer to look at all of these rows than to find some of them among the nearest of the
+        /// table. Closes the places.
+        private boolean areMany(Places places, int wanted) {
+            try (places) {
+                long few = view().countToCompare(wanted);
+                long count = 0;
+                while (count <= few && places.next()) {
+                    count++;
+                }
+                return count > few;
+            }
+        }
+
+        /// Those that meet the conditions on indexed columns; null if that are most.
+        private @Nullable Places places(ReadMode readMode) {
+            Places places = null;
+            try {
+                for (IndexSearch search : command().searches()) {
+                    boolean isWide = view().isWide(search);
+                    Places more = view().places(search, readMode);
+                    if (more == null) {
+                        throw new IndexNotBuiltException();
+                    }
+                    if (isWide) {
+                        more.close();
+                    } else {
+                        places = places == null ? more : new CommonPlaces(places, more);
+                    }
+                }
+                return places;
+            } catch (RuntimeException e) {
+                if (places != null) {
+                    places.close(); // it pins files
+                }
+                throw e;
+            }
+        }
+
+        @Override
+        public boolean hasFarther() {
+            boolean had = hasFarther;
+            hasFarther = false;
+            return had;
+        }
+
+        private RowCursor cursor(ByteWriter from, ByteWriter to, boolean reversed) {
+            return view().cursor(
+                            from.array(),
+                            0,
+                            from.length(),
+                            to.array(),
+                            0,
+                            to.length(),
+                            reversed,
+                            mode);
+        }
+
+        @Override
+        public void close() {
+            if (view != null) {
+                view.close();
+                view = null;
+            }
+            if (command != null) {
+                command.clear();
+                command = null;
+            }
+        }
+    }
+}

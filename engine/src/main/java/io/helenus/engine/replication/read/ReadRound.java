@@ -1,0 +1,437 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.engine.cluster.fairness.ScheduledLevel;
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.SpeculativeRetryDelay;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.ReadResponse;
+import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.replica.protocol.SSTableTrailer;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.RequestDeadline;
+import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.engine.replication.request.SpeculativeRetryTimer;
+import io.helenus.engine.util.tracing.Trace;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// Sends one read request to as many replicas as the consistency level requires, nearest first. It replaces each
+/// replica that fails, and adds one by speculative retry. The thread of the request starts it; responses arrive on any
+/// thread.
+public final class ReadRound implements SpeculativeRetryTimer.Question {
+    /// What came.
+    ///
+    /// @param from who has sent the answers, in their order
+    public record Result(ReadRequest question, List<ReadResponse> answers, List<ReplicaNode> from) {
+        public Result {
+            answers = List.copyOf(answers);
+            from = List.copyOf(from);
+        }
+
+        /// If an answer to a range ends at a key within a row, how many bytes of it are the key of the row; else 0.
+        int rowBytesAt(int section, byte[] key) {
+            for (ReadResponse answer : answers) {
+                if (answer.restRowBytes(section) > 0 && Arrays.equals(key, answer.rest(section))) {
+                    return answer.restRowBytes(section);
+                }
+            }
+            return 0;
+        }
+    }
+
+    private final ReplicaClient calls;
+    private final KeyspaceReplicas keyspace;
+    private final ReplicaSet replicas;
+    private final ReadRequest question;
+    private final ConsistencyLevel level;
+    private final int required;
+    private final ResponseWaiter waiting;
+    private final ByteBuffer payload;
+    private final long timeoutNanos;
+    private final long retryNanos;
+    private final long begunNanos;
+    private final @Nullable Trace trace = Trace.current();
+    private final @Nullable ScheduledLevel serviceLevel = ScheduledLevel.current();
+    private final boolean[] asked;
+    private final boolean[] silent; // asked, and has said nothing yet
+    private final List<ReadResponse> answers = new ArrayList<>(); // guarded by this, as the rest
+    private final List<ReplicaNode> answered = new ArrayList<>();
+    private final Map<ReplicaNode, RuntimeException> failures = new LinkedHashMap<>();
+    private int open;
+    private boolean hasOmissions;
+    private @Nullable ReadProfile profile;
+    private SpeculativeRetryTimer.@Nullable Watch watch; // of the thread that begins it
+
+    /// @param replicas that have all the ranges
+    /// @param retryNanos see [SpeculativeRetryDelay]
+    ReadRound(
+            ReplicaClient calls,
+            KeyspaceReplicas keyspace,
+            ReplicaSet replicas,
+            ReadRequest question,
+            ConsistencyLevel level,
+            long retryNanos,
+            ResponseWaiter waiting) {
+        this.calls = calls;
+        this.keyspace = keyspace;
+        this.replicas = replicas;
+        this.question = question;
+        this.level = level;
+        this.waiting = waiting;
+        required = keyspace.required(level);
+        payload = question.encode();
+        RequestDeadline deadline = RequestDeadline.current();
+        timeoutNanos = deadline == null ? calls.timeoutNanos(question) : deadline.requireTimeLeft();
+        // Answers of one data centre would count for another.
+        this.retryNanos =
+                level == ConsistencyLevel.EACH_QUORUM ? SpeculativeRetryDelay.NEVER : retryNanos;
+        begunNanos = calls.lateAnswers().nanoTime();
+        asked = new boolean[replicas.size()];
+        silent = new boolean[replicas.size()];
+    }
+
+    /// Adds each response to a profile, if there is one. Before [#begin].
+    ReadRound profiledBy(@Nullable ReadProfile into) {
+        profile = into;
+        return this;
+    }
+
+    /// @throws CqlException.Unavailable if too few replicas are up
+    void begin() {
+        keyspace.requireAlive(replicas, level);
+        int wanted = required;
+        if (level == ConsistencyLevel.EACH_QUORUM) {
+            wanted -= askQuorums();
+        }
+        for (int i = 0; i < wanted; i++) {
+            if (!askNext(null, begunNanos)) {
+                if (hasFailures()) {
+                    return; // one has failed at once, and the last was asked in its place
+                }
+                throw KeyspaceReplicas.unavailable(level, required, required - wanted + i);
+            }
+        }
+        if (retryNanos == 0) {
+            boolean _ = askNext(null, begunNanos);
+        } else if (retryNanos != SpeculativeRetryDelay.NEVER && required < replicas.size()) {
+            watch = calls.lateAnswers().watch(this, begunNanos, retryNanos);
+        }
+    }
+
+    private synchronized boolean hasFailures() {
+        return !failures.isEmpty();
+    }
+
+    ReplicaSet replicas() {
+        return replicas;
+    }
+
+    /// For who asks another way.
+    public byte[] question() {
+        byte[] bytes = new byte[payload.remaining()];
+        payload.duplicate().get(bytes);
+        return bytes;
+    }
+
+    /// Takes an answer that has come another way, in a round that was not begun.
+    ///
+    /// @param from null for this node; of no use if it is about to become a replica
+    public void hear(@Nullable Endpoint from, byte[] answer) {
+        for (int i = 0; i < replicas.size(); i++) {
+            ReplicaNode node = replicas.get(i);
+            if (from == null ? node.isSelf() : node.endpoint().equals(from)) {
+                synchronized (this) {
+                    open++;
+                }
+                take(i, answer, 0, answer.length);
+                return;
+            }
+        }
+    }
+
+    public synchronized boolean hasEnough() {
+        return failures.isEmpty() && answers.size() >= required;
+    }
+
+    /// Asks one more, unless enough have answered.
+    @Override
+    public void isLate() {
+        if (serviceLevel == null) {
+            retrySpeculatively();
+        } else {
+            serviceLevel.run(this::retrySpeculatively);
+        }
+    }
+
+    private void retrySpeculatively() {
+        long now = calls.lateAnswers().nanoTime();
+        synchronized (this) {
+            if (isOver()) {
+                return;
+            }
+            for (int i = 0; i < silent.length; i++) {
+                if (silent[i]) {
+                    replicas.get(i).tookToRead(now - begunNanos, now);
+                }
+            }
+        }
+        if (trace == null) {
+            boolean _ = askNext(null, now);
+            return;
+        }
+        trace.add("Speculative retry: reading from one more replica");
+        trace.run(() -> {
+            boolean _ = askNext(null, now);
+        });
+    }
+
+    /// @return how many were asked
+    private int askQuorums() {
+        int count = 0;
+        for (Map.Entry<String, Integer> each : keyspace.byDatacenter().entrySet()) {
+            int missing = each.getValue() / 2 + 1;
+            for (int i = 0; i < replicas.size() && missing > 0; i++) {
+                ReplicaNode node = replicas.get(i);
+                if (!asked[i] && node.isUp() && node.datacenter().equals(each.getKey())) {
+                    ask(i, begunNanos);
+                    missing--;
+                    count++;
+                }
+            }
+        }
+        return count;
+    }
+
+    /// Asks the nearest of those that were not asked, or one that is as near and answers much sooner.
+    ///
+    /// @param datacenter whose replicas count; null if all do
+    /// @return false if there is no other that is up
+    private boolean askNext(@Nullable String datacenter, long nowNanos) {
+        int next = -1;
+        synchronized (this) {
+            for (int i = 0; i < replicas.size(); i++) {
+                ReplicaNode node = replicas.get(i);
+                if (asked[i]
+                        || !node.isUp()
+                        || !level.counts(node)
+                        || datacenter != null && !datacenter.equals(node.datacenter())) {
+                    continue;
+                }
+                if (next < 0 || isBetter(node, replicas.get(next), nowNanos)) {
+                    next = i;
+                }
+            }
+            if (next < 0 || nowNanos - begunNanos >= timeoutNanos) {
+                return false;
+            }
+            asked[next] = true;
+        }
+        ask(next, nowNanos);
+        return true;
+    }
+
+    private static boolean isBetter(ReplicaNode node, ReplicaNode first, long nowNanos) {
+        return !first.isSelf()
+                && first.datacenter().equals(node.datacenter())
+                && node.isMuchFasterThan(first, nowNanos);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the encoded request is reused unless it was adapted
+    private void ask(int index, long nowNanos) {
+        ReplicaNode node = replicas.get(index);
+        synchronized (this) {
+            asked[index] = true;
+            silent[index] = true;
+            open++;
+        }
+        if (profile != null) {
+            profile.onRequest(node);
+        }
+        ReadRequest request = question;
+        if (profile != null && calls.canProfile(node)) {
+            request = request.asProfiled();
+        }
+        if (request.unneeded() != null && !calls.canProject(node)) {
+            request = request.omitting(null);
+        }
+        Asked handler = new Asked(index, nowNanos, request);
+        long left = timeoutNanos - (nowNanos - begunNanos);
+        if (node.isSelf()) {
+            calls.readHere(request, begunNanos + timeoutNanos, handler);
+        } else {
+            ByteBuffer encoded = request == question ? payload : request.encode();
+            calls.read(node, request, encoded, left, handler);
+        }
+    }
+
+    /// One that was asked.
+    private final class Asked implements ResponseHandler, ReplicaReader.Asker {
+        private final int index;
+        private final ReplicaNode node;
+        private final long atNanos;
+        private final ReadRequest request;
+
+        Asked(int index, long atNanos, ReadRequest request) {
+            this.request = request;
+            this.index = index;
+            node = replicas.get(index);
+            this.atNanos = atNanos;
+        }
+
+        @Override
+        public void answered(ByteWriter answer) {
+            receive(answer.array(), answer.length());
+        }
+
+        private void receive(byte[] array, int length) {
+            if (request.unneeded() == null) {
+                receiveRows(array, length);
+            } else if (length == 0) {
+                fail(index, new ReplicaFormatException("Response to a projected read is empty"));
+            } else {
+                synchronized (ReadRound.this) {
+                    hasOmissions |= array[length - 1] != 0;
+                }
+                receiveRows(array, length - 1);
+            }
+        }
+
+        private void receiveRows(byte[] array, int length) {
+            if (profile == null) {
+                take(index, array, 0, length);
+                return;
+            }
+            ReadResponse rows;
+            SSTableTrailer trailer;
+            try {
+                trailer = request.profiled() ? SSTableTrailer.read(array, length) : null;
+                int rowBytes = trailer == null ? length : trailer.responseBytes();
+                rows = new ReadResponse(array, 0, rowBytes, question.ranges().size());
+            } catch (ReplicaFormatException e) {
+                fail(index, e);
+                return;
+            }
+            long nanos = calls.lateAnswers().nanoTime() - atNanos;
+            profile.add(new ReadProfile.Response(node, question, rows, trailer, nanos));
+            take(index, array, 0, rows.length());
+        }
+
+        @Override
+        public void failed(RuntimeException failure) {
+            fail(index, ReplicaFailedException.of(failure));
+        }
+
+        private void noteTime() {
+            long now = calls.lateAnswers().nanoTime();
+            node.tookToRead(now - atNanos, now);
+        }
+
+        @Override
+        public void onResponse(Endpoint from, Message response) {
+            noteTime();
+            ByteBuffer bytes = response.payload();
+            byte[] array = new byte[bytes.remaining()];
+            bytes.get(array);
+            receive(array, array.length);
+        }
+
+        @Override
+        public void onFailure(Endpoint from, RequestFailure failure) {
+            if (failure.reason() == RequestFailure.Reason.TIMEOUT) { // none is left for others
+                noteTime();
+                synchronized (ReadRound.this) {
+                    silent[index] = false;
+                    open--;
+                }
+                waiting.wake();
+                return;
+            }
+            fail(index, ReplicaFailedException.of(failure));
+        }
+    }
+
+    private void take(int index, byte[] array, int offset, int length) {
+        ReadResponse answer;
+        try {
+            answer = new ReadResponse(array, offset, length, question.ranges().size());
+        } catch (ReplicaFormatException e) {
+            fail(index, e);
+            return;
+        }
+        synchronized (this) {
+            silent[index] = false;
+            answers.add(answer);
+            answered.add(replicas.get(index));
+            open--;
+        }
+        waiting.wake();
+    }
+
+    /// @param failure null if it said nothing
+    private void fail(int index, @Nullable RuntimeException failure) {
+        ReplicaNode node = replicas.get(index);
+        synchronized (this) {
+            silent[index] = false;
+            if (failure != null) {
+                failures.put(node, failure);
+            }
+        }
+        boolean isOfItsDatacenter = level == ConsistencyLevel.EACH_QUORUM;
+        boolean _ =
+                askNext(
+                        isOfItsDatacenter ? node.datacenter() : null,
+                        calls.lateAnswers().nanoTime());
+        synchronized (this) {
+            open--;
+        }
+        waiting.wake();
+    }
+
+    /// Whether a response lacks content of unneeded columns. After [#result].
+    synchronized boolean hasOmissions() {
+        return hasOmissions;
+    }
+
+    synchronized long responseBytes() {
+        long bytes = 0;
+        for (int i = 0; i < answers.size(); i++) {
+            bytes += answers.get(i).length();
+        }
+        return bytes;
+    }
+
+    synchronized boolean isOver() {
+        return answers.size() >= required || open == 0;
+    }
+
+    /// What came, once it is over.
+    ///
+    /// @throws CqlException if that is not enough
+    synchronized Result result() {
+        if (watch != null) {
+            watch.end();
+        }
+        if (answers.size() < required) {
+            throw failures.isEmpty()
+                    ? calls.failures().readTimeout(level, answers.size(), required)
+                    : calls.failures().readFailure(level, answers.size(), required, failures);
+        }
+        return new Result(question, answers, answered);
+    }
+}

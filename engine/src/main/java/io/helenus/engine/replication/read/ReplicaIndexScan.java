@@ -1,0 +1,493 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.replica.protocol.ReadResponse;
+import io.helenus.engine.replication.replica.protocol.ReadResponseCursor;
+import io.helenus.engine.storage.index.format.CommonPlaces;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.index.format.PlaceList;
+import io.helenus.engine.storage.index.format.Places;
+import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Runs an index query across replicas, in two steps. First the replicas return the positions that their indexes match.
+/// Then the coordinator reads the rows at all these positions from all those replicas, so a replica whose newer row no
+/// longer matches takes part too. A row may match one condition on one replica and another condition on another, so the
+/// matches of each condition are united before the conditions are intersected. Both steps read ahead over as many ring
+/// segments as the page is likely to need ([GroupedReads]). One thread, which blocks.
+final class ReplicaIndexScan implements RowCursor {
+    /// Sends requests to as many replicas as the consistency level needs. The suppliers wait for the responses.
+    interface Rounds {
+        /// @param searched for each segment, its range once for each search
+        Supplier<ReadRound.Result> places(
+                ReplicaSet replicas, List<KeyRange> searched, int placesMax);
+
+        Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> ranges);
+    }
+
+    /// Limits what one request makes a replica search within one timeout.
+    private static final int SEGMENTS_AHEAD_MAX = 128;
+
+    /// A vector search needs every segment, and each costs a graph traversal.
+    private static final int NEAREST_SEGMENTS_AHEAD = 16;
+
+    private static final int PLACES_FIRST = 128;
+    private static final int PLACES_MAX = 4_096;
+
+    /// A condition that names so many times as much as another is left to the rows.
+    private static final int DENSER_MAX = 8;
+
+    private static final RowCursor[] NO_SOURCES = {};
+
+    private final Rounds rounds;
+    private final List<IndexSearch> searches; // those that are of use; equalities first
+    private final int nearest; // how many vectors are wanted, if it is about such
+    private final boolean withStatics;
+    private final List<KeyRange> segments;
+    private final List<ReplicaSet> sets;
+    private final byte[] start; // of the scan
+    private int placesMax = PLACES_FIRST;
+    private int segment;
+    private byte @Nullable [] from; // in the segment; null for its begin
+    private byte[] partition = {}; // whose static row was asked for last
+    private ReplicaSet replicas;
+    private byte[] skipped = {}; // what comes before it is of no interest
+
+    // What has been requested ahead.
+    private final RangeReadAhead ahead;
+    private final int firstAhead;
+    private final Deque<GroupedReads.Sent> placesAhead = new ArrayDeque<>(); // by segment
+    private List<IndexSearch> searchesAhead = List.of(); // in the order of its sections
+    private final Deque<GroupedReads.Sent> rowsAhead = new ArrayDeque<>();
+
+    // What is read at the moment.
+    private List<KeyRange> ranges = List.of();
+    private ReadRound.@Nullable Result result;
+    private int firstSection; // of the result, which belongs to the first range
+    private int section;
+    private int sections;
+    private byte @Nullable [] restAt; // behind which not all have answered
+    private int restRowBytes; // see KeyRange.rowBytes
+    private RowCursor rows = new MergeCursor().open(NO_SOURCES, 0, false);
+    private Kind kind = Kind.END;
+    private boolean hasFarther;
+
+    /// @param segments ranges of the scan, each with the same replicas
+    /// @param ahead decides how many segments are searched at once, after the first request
+    /// @param firstAhead how many in the first request
+    ReplicaIndexScan(
+            Rounds rounds,
+            List<IndexSearch> searches,
+            boolean withStatics,
+            List<KeyRange> segments,
+            List<ReplicaSet> sets,
+            RangeReadAhead ahead,
+            int firstAhead) {
+        this.ahead = ahead;
+        this.firstAhead = firstAhead;
+        this.rounds = rounds;
+        this.searches = new ArrayList<>(searches);
+        this.searches.sort(Comparator.comparing(search -> !search.isOneTerm()));
+        this.withStatics = withStatics;
+        this.segments = segments;
+        this.sets = sets;
+        start = segments.getFirst().start;
+        IndexSearch search = searches.getFirst();
+        nearest = search.isNearest() ? search.count() : 0;
+        if (nearest > 0) {
+            placesMax = nearest + 1; // all at once
+        }
+        replicas = sets.getFirst();
+    }
+
+    @Override
+    public Kind next() {
+        while (true) {
+            kind = rows.next();
+            byte[] end = restAt;
+            if (kind != Kind.END && (end == null || isBefore(end))) {
+                if (isBefore(skipped)) {
+                    continue;
+                }
+                return kind;
+            }
+            if (end != null) {
+                List<KeyRange> rest = new ArrayList<>(ranges.subList(section, ranges.size()));
+                rest.set(0, rest.getFirst().rest(end, restRowBytes));
+                ask(rest);
+            } else if (section + 1 < sections) {
+                open(section + 1);
+            } else if (section + 1 < ranges.size()) {
+                ask(ranges.subList(section + 1, ranges.size()));
+            } else if (!readNextPlaces()) {
+                kind = Kind.END;
+                return kind;
+            }
+        }
+    }
+
+    /// Whether a replica may know more than it was asked for.
+    boolean hasFarther() {
+        return hasFarther;
+    }
+
+    private boolean isBefore(byte[] end) {
+        return RowKeys.compare(
+                        rows.keyArray(), rows.keyOffset(), rows.keyLength(), end, 0, end.length)
+                < 0;
+    }
+
+    private void ask(List<KeyRange> asked) {
+        List<GroupedReads.Read> read = List.of(new GroupedReads.Read(replicas, List.copyOf(asked)));
+        begin(GroupedReads.send(read, rounds::rows).getFirst());
+    }
+
+    private void begin(GroupedReads.Sent sent) {
+        replicas = sent.read().replicas();
+        ranges = sent.read().ranges();
+        result = sent.response().get();
+        firstSection = sent.firstSection();
+        sections = sent.sections();
+        if (sections == 0 && firstSection > 0) {
+            ask(ranges); // a response ended within an earlier read
+        } else {
+            open(0);
+        }
+    }
+
+    private void open(int which) {
+        ReadRound.Result answered = result;
+        if (answered == null) {
+            throw new IllegalStateException("No replica was queried");
+        }
+        section = which;
+        restAt = null;
+        List<ReadResponse> answers = answered.answers();
+        RowCursor[] sources = new RowCursor[answers.size()];
+        for (int i = 0; i < sources.length; i++) {
+            sources[i] = answers.get(i).open(firstSection + which, false);
+            restAt = earlier(restAt, answers.get(i).rest(firstSection + which));
+        }
+        restRowBytes = restAt == null ? 0 : answered.rowBytesAt(firstSection + which, restAt);
+        rows =
+                sources.length == 1
+                        ? sources[0]
+                        : new MergeCursor().open(sources, sources.length, false);
+    }
+
+    private static byte @Nullable [] earlier(byte @Nullable [] one, byte @Nullable [] other) {
+        if (one == null || other == null) {
+            return one == null ? other : one;
+        }
+        return Arrays.compareUnsigned(one, other) <= 0 ? one : other;
+    }
+
+    /// Moves to the rows of the next places that the indexes name.
+    ///
+    /// @return false if there are none
+    private boolean readNextPlaces() {
+        while (rowsAhead.isEmpty() && segment < segments.size()) {
+            List<GroupedReads.Read> reads = new ArrayList<>();
+            int count = 0;
+            do {
+                ReplicaSet owners = sets.get(segment);
+                List<KeyRange> found = findPlaces();
+                if (!found.isEmpty()) {
+                    reads.add(new GroupedReads.Read(owners, found));
+                    count += found.size();
+                }
+            } while (count < PLACES_FIRST && from == null && !placesAhead.isEmpty());
+            rowsAhead.addAll(GroupedReads.send(reads, rounds::rows));
+        }
+        GroupedReads.Sent next = rowsAhead.poll();
+        if (next != null) {
+            begin(next);
+        }
+        return next != null;
+    }
+
+    /// The key ranges of the next places in the current segment; moves on within it, or to the next segment.
+    private List<KeyRange> findPlaces() {
+        KeyRange all = segments.get(segment);
+        byte[] begin = from;
+        KeyRange left = begin == null ? all : new KeyRange(begin, all.end, false);
+        Named named = begin == null ? namedAhead(left) : null;
+        if (named == null) {
+            List<ReadResponse> answers =
+                    rounds.places(sets.get(segment), searched(left), placesMax).get().answers();
+            named = new Named(answers, 0, List.copyOf(searches));
+            raisePlacesMax();
+        }
+        List<byte @Nullable []> rests = new ArrayList<>(searches.size());
+        for (IndexSearch search : searches) {
+            rests.add(rest(named.answers(), named.section(search), left.start));
+        }
+        List<Integer> used = sparse(rests, left);
+        byte[] rest = null;
+        Places common = null;
+        for (int i : used) {
+            rest = earlier(rest, rests.get(i));
+        }
+        for (int i : used) {
+            Places more =
+                    new PlaceList(places(named.answers(), named.section(searches.get(i)), rest));
+            common = common == null ? more : new CommonPlaces(common, more);
+        }
+        for (int i = searches.size() - 1; i >= 0; i--) {
+            if (!used.contains(i)) {
+                searches.remove(i);
+            }
+        }
+        from = rest;
+        segment += rest == null ? 1 : 0;
+        List<byte[]> places = all(common);
+        places.forEach(_ -> ahead.row());
+        return ranges(places);
+    }
+
+    /// Responses that name the places of one segment, with a section for each search.
+    private record Named(List<ReadResponse> answers, int firstSection, List<IndexSearch> searches) {
+        int section(IndexSearch search) {
+            return firstSection + searches.indexOf(search);
+        }
+    }
+
+    /// @return null if a replica left the segment out of its response, for size or cost
+    private @Nullable Named namedAhead(KeyRange whole) {
+        if (placesAhead.isEmpty()) {
+            searchAhead();
+        }
+        GroupedReads.Sent sent = placesAhead.removeFirst();
+        Named named =
+                new Named(sent.response().get().answers(), sent.firstSection(), searchesAhead);
+        if (sent.firstSection() == 0) {
+            named.answers().forEach(answer -> ahead.answered(answer.length()));
+            if (searchesAhead.size() == searches.size()) {
+                return named; // as if it had been requested alone
+            }
+        }
+        for (IndexSearch search : searches) {
+            if (Arrays.equals(
+                    rest(named.answers(), named.section(search), whole.start), whole.start)) {
+                return null;
+            }
+        }
+        return named;
+    }
+
+    private void searchAhead() {
+        int likely = segment == 0 ? firstAhead : ahead.next(segment);
+        int count = nearest > 0 ? NEAREST_SEGMENTS_AHEAD : Math.min(likely, SEGMENTS_AHEAD_MAX);
+        List<GroupedReads.Read> reads = new ArrayList<>();
+        for (int i = segment; i < Math.min(segments.size(), segment + count); i++) {
+            reads.add(new GroupedReads.Read(sets.get(i), searched(segments.get(i))));
+        }
+        searchesAhead = List.copyOf(searches);
+        placesAhead.addAll(
+                GroupedReads.send(
+                        reads, (set, searched) -> rounds.places(set, searched, placesMax)));
+        raisePlacesMax();
+    }
+
+    private void raisePlacesMax() {
+        placesMax = nearest > 0 ? placesMax : Math.min(PLACES_MAX, 4 * placesMax);
+    }
+
+    private List<KeyRange> searched(KeyRange range) {
+        List<KeyRange> searched = new ArrayList<>(searches.size());
+        for (IndexSearch search : searches) {
+            searched.add(new KeyRange(range.start, range.end, false, search));
+        }
+        return searched;
+    }
+
+    /// Up to where all have named what one search finds; null for the end.
+    private static byte @Nullable [] rest(List<ReadResponse> answers, int search, byte[] start) {
+        byte[] rest = null;
+        for (ReadResponse answer : answers) {
+            rest = earlier(rest, answer.sections() <= search ? start : answer.rest(search));
+        }
+        return rest;
+    }
+
+    /// Which searches have come far enough with as many places as the others.
+    private static List<Integer> sparse(List<byte @Nullable []> rests, KeyRange within) {
+        double farthest = 0;
+        double[] reached = new double[rests.size()];
+        for (int i = 0; i < reached.length; i++) {
+            byte[] rest = rests.get(i);
+            reached[i] = position(rest == null ? within.end : rest) - position(within.start);
+            farthest = Math.max(farthest, reached[i]);
+        }
+        List<Integer> sparse = new ArrayList<>();
+        for (int i = 0; i < reached.length; i++) {
+            byte[] rest = rests.get(i);
+            boolean isNothing = rest != null && Arrays.equals(rest, within.start);
+            if (!isNothing && reached[i] * DENSER_MAX >= farthest) {
+                sparse.add(i);
+            }
+        }
+        return sparse.isEmpty() ? List.of(0) : sparse;
+    }
+
+    /// Of a key's token on the ring, whose whole is 1.
+    private static double position(byte[] key) {
+        double position = 0;
+        for (int i = Math.min(Long.BYTES, key.length) - 1; i >= 0; i--) {
+            position = (position + (key[i] & 0xff)) / 256;
+        }
+        return position;
+    }
+
+    private static List<byte[]> all(@Nullable Places places) {
+        List<byte[]> all = new ArrayList<>();
+        while (places != null && places.next()) {
+            int at = places.offset();
+            all.add(Arrays.copyOfRange(places.array(), at, at + places.length()));
+        }
+        return all;
+    }
+
+    /// All that somebody named for a search, up to where all have.
+    private List<byte[]> places(List<ReadResponse> answers, int search, byte @Nullable [] rest) {
+        TreeSet<byte[]> places = new TreeSet<>(Arrays::compareUnsigned);
+        for (ReadResponse answer : answers) {
+            if (answer.sections() <= search) {
+                continue;
+            }
+            int count = 0;
+            try (ReadResponseCursor cursor = answer.open(search, false)) {
+                while (cursor.next() != Kind.END) {
+                    count++;
+                    int at = cursor.keyOffset();
+                    byte[] place =
+                            Arrays.copyOfRange(cursor.keyArray(), at, at + cursor.keyLength());
+                    if (rest == null || Arrays.compareUnsigned(place, rest) < 0) {
+                        places.add(place);
+                    }
+                }
+            }
+            hasFarther |= nearest > 0 && count >= nearest;
+        }
+        return List.copyOf(places);
+    }
+
+    private List<KeyRange> ranges(Collection<byte[]> places) {
+        List<KeyRange> found = new ArrayList<>();
+        for (byte[] place : places) {
+            int prefix = RowKeys.partitionLength(place, 0);
+            if (place[place.length - 1] == RowKeys.POSITION_PARTITION) {
+                add(place, RowKeys.BOUND_AFTER + 1, found);
+                continue;
+            }
+            if (withStatics && !isIn(partition, place)) {
+                partition = Arrays.copyOf(place, prefix + 1);
+                partition[prefix] = RowKeys.POSITION_STATIC;
+                add(partition, RowKeys.POSITION_STATIC + 1, found);
+            }
+            add(place, RowKeys.ROW_END + 1, found);
+        }
+        return found;
+    }
+
+    /// @param statics key of a static row, or nothing
+    private static boolean isIn(byte[] statics, byte[] place) {
+        return statics.length > 0
+                && RowKeys.startsWith(place, 0, place.length, statics, 0, statics.length - 1);
+    }
+
+    /// Adds what of a place belongs to the scan.
+    private void add(byte[] place, int afterLast, List<KeyRange> to) {
+        byte[] end = place.clone();
+        end[end.length - 1] = (byte) afterLast;
+        boolean isCut = Arrays.compareUnsigned(place, start) < 0;
+        KeyRange range = new KeyRange(isCut ? start : place, end, false);
+        if (!range.isEmpty()) {
+            to.add(range);
+        }
+    }
+
+    /// What was asked for before is passed over.
+    @Override
+    public void skipTo(byte[] key, int offset, int length) {
+        byte[] wanted = Arrays.copyOfRange(key, offset, offset + length);
+        skipped = wanted;
+        rows.skipTo(key, offset, length);
+        byte[] begin = from;
+        if (begin != null && Arrays.compareUnsigned(begin, wanted) < 0) {
+            from = wanted;
+        }
+    }
+
+    @Override
+    public Kind kind() {
+        return kind;
+    }
+
+    @Override
+    public byte[] keyArray() {
+        return rows.keyArray();
+    }
+
+    @Override
+    public int keyOffset() {
+        return rows.keyOffset();
+    }
+
+    @Override
+    public int keyLength() {
+        return rows.keyLength();
+    }
+
+    @Override
+    public byte[] valueArray() {
+        return rows.valueArray();
+    }
+
+    @Override
+    public int valueOffset() {
+        return rows.valueOffset();
+    }
+
+    @Override
+    public int valueLength() {
+        return rows.valueLength();
+    }
+
+    @Override
+    public long beforeTimestamp() {
+        return rows.beforeTimestamp();
+    }
+
+    @Override
+    public int beforeDeletionTime() {
+        return rows.beforeDeletionTime();
+    }
+
+    @Override
+    public long afterTimestamp() {
+        return rows.afterTimestamp();
+    }
+
+    @Override
+    public int afterDeletionTime() {
+        return rows.afterDeletionTime();
+    }
+
+    @Override
+    public void close() {
+        rows.close();
+    }
+}

@@ -1,0 +1,667 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.SpeculativeRetryDelay;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.replica.protocol.GracePeriod;
+import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.ReadResponse;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Merges the responses of several replicas to one read command, and triggers read repair where they differ. It
+/// requests the data in rounds, ahead of the reader and several ranges at a time. The reader blocks on the request's
+/// virtual thread, unless it is an [AsyncRead].
+///
+/// A replica may end its response early. Only the keys that all responses cover are merged, and the rest is requested
+/// again. So a row whose tombstone is beyond the end of one response never appears live, and deleted rows never make a
+/// page short.
+public final class ReplicaReadMerger implements RowAccess {
+    private static final int ANSWER_BYTES_MIN = 256 << 10;
+    private static final int ANSWER_BYTES_MAX = 4 << 20;
+
+    /// The size of a response is known only when it has arrived, so the charge limits concurrency and refuses no read: the
+    /// least is taken before the first request, and the most fits any budget.
+    private static final int CHARGE_BYTES_MIN = 64 << 10;
+
+    private static final int CHARGE_BYTES_MAX = 4 << 20;
+
+    /// A range that all have answered, up to a key.
+    private record Fetched(ReadRound.Result result, int section) {}
+
+    /// @param indexes of the ranges that each round asks for
+    private record Questions(List<ReadRound> rounds, List<List<Integer>> indexes) {}
+
+    private final ReplicaClient calls;
+    private final ResponseWaiter waiting;
+    private final ReadCommand command;
+    private final KeyspaceReplicas keyspace;
+    private final ConsistencyLevel level;
+    private final GracePeriod grace;
+    private final long retryNanos;
+    private final List<KeyRange> ranges; // in the order of reading
+    private final List<ReplicaSet> sets; // by range
+    private final Map<Integer, Fetched> fetched = new HashMap<>(); // by range
+    private final RangeReadAhead scanned;
+    private int ahead;
+    private boolean isCharged;
+    private long chargedBytes;
+    private int rowsMax;
+    private int bytesMax = ANSWER_BYTES_MIN;
+    private final ByteWriter row = new ByteWriter(0);
+    private @Nullable ReplicaIndexScan narrowed;
+    private @Nullable Questions early;
+    private @Nullable ReadProfile profile;
+    private @Nullable BitSet unneeded; // null once projected responses have differed
+
+    /// @param waiting who reads
+    public ReplicaReadMerger(
+            ReplicaClient calls,
+            ReadCommand command,
+            ConsistencyLevel level,
+            ResponseWaiter waiting) {
+        this.waiting = waiting;
+        this.calls = calls;
+        this.command = command;
+        this.level = level;
+        keyspace = command.table().replicas();
+        grace = new GracePeriod(calls.nowSeconds(), command.table().graceSeconds());
+        retryNanos =
+                command.kind() == ReadCommand.Kind.SCAN
+                        ? SpeculativeRetryDelay.NEVER
+                        : command.table().retryNanos(calls.timeouts().read().toNanos());
+        unneeded = command.unneeded();
+        rowsMax = command.rowsMax();
+        scanned = new RangeReadAhead(rowsMax);
+        switch (command.kind()) {
+            case ROW -> {
+                byte[] key = command.key().toArray();
+                KeyRange range = new KeyRange(key, afterRow(key), false);
+                ranges = List.of(range);
+                sets = List.of(keyspace.of(range.token()));
+                ahead = 1;
+            }
+            case PARTITIONS -> {
+                PartitionRanges partitions = new PartitionRanges(command);
+                ranges = partitions;
+                sets = partitions.replicas();
+                ahead = partitions.rangesPerRound();
+            }
+            default -> {
+                ranges = new ArrayList<>();
+                sets = new ArrayList<>();
+                addSegments(command.key().toArray(), command.endKey().toArray());
+                int here = (int) sets.stream().filter(ReplicaSet::hasSelf).count();
+                ahead = scanned.first(command.table().store(), here);
+            }
+        }
+    }
+
+    /// Records the work of the replicas in a profile, if there is one. Before anything is read.
+    ReplicaReadMerger profiledBy(@Nullable ReadProfile into) {
+        profile = into;
+        if (into != null) {
+            into.onReplicatedRead();
+        }
+        return this;
+    }
+
+    /// Charges the responses to the calling thread's request, which may wait for memory. Call [#close] afterwards.
+    ReplicaReadMerger charged() {
+        isCharged = true;
+        charge(CHARGE_BYTES_MIN);
+        return this;
+    }
+
+    private void charge(long bytes) {
+        long more = Math.min(bytes, CHARGE_BYTES_MAX) - chargedBytes;
+        if (more > 0) {
+            Charge.memory(more, "the responses of replicas");
+            chargedBytes += more;
+        }
+    }
+
+    /// The size of the responses that [#askForAll] has received so far, which are usually this node's own.
+    long earlyBytes() {
+        long bytes = 0;
+        for (int i = 0; early != null && i < early.rounds().size(); i++) {
+            bytes += early.rounds().get(i).responseBytes();
+        }
+        return bytes;
+    }
+
+    /// Where the keys begin that are behind a row and its elements.
+    static byte[] afterRow(byte[] key) {
+        byte[] end = key.clone();
+        end[end.length - 1]++;
+        return end;
+    }
+
+    /// Cuts a range of the whole table where other nodes have the keys.
+    private void addSegments(byte[] from, byte[] to) {
+        keyspace.segments((replicas, lastToken) -> {
+            byte[] start = ranges.isEmpty() ? from : ranges.getLast().end;
+            byte[] end = lastToken == Long.MAX_VALUE ? to : tokenAfter(lastToken);
+            KeyRange segment =
+                    new KeyRange(start, Arrays.compareUnsigned(end, to) < 0 ? end : to, false);
+            if (!segment.isEmpty()) {
+                ranges.add(segment);
+                sets.add(replicas);
+            }
+        });
+    }
+
+    /// Where the keys begin whose tokens are greater.
+    public static byte[] tokenAfter(long token) {
+        return new ByteWriter(Long.BYTES).writeLong((token ^ Long.MIN_VALUE) + 1).toArray();
+    }
+
+    /// What all have answered to a range, or to the begin of it.
+    private Fetched fetched(int index) {
+        Fetched known = fetched.get(index);
+        if (known == null && early != null) {
+            // The early requests began at range 0, and their responses may end before this range.
+            Questions asked = early;
+            early = null;
+            take(asked);
+            known = fetched.get(index);
+        }
+        if (known == null) {
+            requireTime();
+            take(ask(index));
+            known = fetched.get(index);
+        }
+        if (known == null) {
+            throw new IllegalStateException("A replica's response lacks the first requested range");
+        }
+        return known;
+    }
+
+    /// Asks for everything at once, before it is read.
+    ///
+    /// @return false if it is too much for that
+    boolean askForAll() {
+        if (!isOneQuestion()) {
+            return false;
+        }
+        early = ask(0);
+        return true;
+    }
+
+    private boolean isOneQuestion() {
+        return !ranges.isEmpty() && ahead >= ranges.size();
+    }
+
+    /// One question about everything, of one partition, that somebody else asks.
+    ///
+    /// @return null if it is too much for that
+    public @Nullable ReadRound unasked() {
+        return isOneQuestion() ? round(sets.getFirst(), ranges) : null;
+    }
+
+    /// Has [#unasked], which was answered.
+    public void begin(ReadRound answered) {
+        List<Integer> all = new ArrayList<>(ranges.size());
+        for (int i = 0; i < ranges.size(); i++) {
+            all.add(i);
+        }
+        early = new Questions(List.of(answered), List.of(all));
+    }
+
+    /// After [#askForAll].
+    boolean areAnswered() {
+        Questions asked = early;
+        if (asked != null) {
+            for (ReadRound round : asked.rounds()) {
+                if (!round.isOver()) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    private void take(Questions asked) {
+        int round = 0;
+        for (List<Integer> indexes : asked.indexes()) {
+            take(asked.rounds().get(round++), indexes);
+        }
+    }
+
+    /// Requests a range and some of those after it.
+    private Questions ask(int first) {
+        if (first > 0 && command.kind() == ReadCommand.Kind.SCAN) {
+            ahead = scanned.next(first);
+        }
+        fetched.keySet().removeIf(index -> index < first); // nobody comes back to them
+        Map<ReplicaSet, List<Integer>> bySet = new LinkedHashMap<>();
+        int last = first + Math.min(ranges.size() - first, ahead);
+        for (int i = first; i < last; i++) {
+            if (!fetched.containsKey(i)) {
+                bySet.computeIfAbsent(sets.get(i), _ -> new ArrayList<>()).add(i);
+            }
+        }
+        List<ReadRound> rounds = new ArrayList<>();
+        bySet.forEach((set, indexes) -> rounds.add(begin(set, ranges(indexes))));
+        return new Questions(rounds, List.copyOf(bySet.values()));
+    }
+
+    /// Whoever cannot wait asks nothing more.
+    private void requireTime() {
+        if (!waiting.mayTakeTime()) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+    }
+
+    private List<KeyRange> ranges(List<Integer> indexes) {
+        List<KeyRange> some = new ArrayList<>(indexes.size());
+        for (int index : indexes) {
+            some.add(ranges.get(index));
+        }
+        return some;
+    }
+
+    private ReadRound begin(ReplicaSet replicas, List<KeyRange> asked) {
+        ReadRound round = round(replicas, asked);
+        round.begin();
+        return round;
+    }
+
+    private ReadRound round(ReplicaSet replicas, List<KeyRange> asked) {
+        return round(replicas, asked, grace);
+    }
+
+    private ReadRound round(ReplicaSet replicas, List<KeyRange> asked, GracePeriod omitted) {
+        int bytes = Math.min(bytesMax, calls.repairBytesMax());
+        ReadRequest question =
+                new ReadRequest(command.table().id(), rowsMax, bytes, omitted, asked);
+        return round(replicas, mayProject(replicas) ? question.omitting(unneeded) : question);
+    }
+
+    /// The whole response of an older replica would differ from the projected ones, and cost a second round.
+    private boolean mayProject(ReplicaSet replicas) {
+        boolean may = unneeded != null;
+        for (int i = 0; may && i < replicas.size(); i++) {
+            ReplicaNode node = replicas.get(i);
+            may = !node.isUp() || calls.canProject(node);
+        }
+        return may;
+    }
+
+    private ReadRound round(ReplicaSet replicas, ReadRequest request) {
+        return new ReadRound(calls, keyspace, replicas, request, level, retryNanos, waiting)
+                .profiledBy(profile);
+    }
+
+    /// Notes the ranges of which every replica has said something.
+    private void take(ReadRound round, List<Integer> indexes) {
+        ReadRound.Result result = await(round);
+        int sections = indexes.size();
+        for (ReadResponse answer : result.answers()) {
+            sections = Math.min(sections, answer.sections());
+            scanned.answered(answer.length());
+        }
+        for (int i = 0; i < sections; i++) {
+            fetched.put(indexes.get(i), new Fetched(result, i));
+        }
+    }
+
+    private ReadRound.Result await(ReadRound round) {
+        waiting.await(round::isOver);
+        if (profile != null) {
+            profile.countResponses();
+        }
+        ReadRound.Result result = round.result();
+        if (isCharged) {
+            charge(2 * round.responseBytes()); // with the copy of the current row
+        }
+        boolean mayLackTombstones =
+                command.table().purgesAfterRepair() && !result.question().grace().isEndless();
+        boolean hasOmissions = round.hasOmissions();
+        boolean compares = hasOmissions || mayLackTombstones || command.table().repairsReads();
+        if (result.answers().size() == 1 || !compares) {
+            return result;
+        }
+        List<ReplicaDiff.Missing> missing =
+                new ReplicaDiff(command.table().incarnation()).compare(result);
+        if (missing.isEmpty()) {
+            return result;
+        }
+        requireTime();
+        if (hasOmissions || mayLackTombstones) {
+            // Read repair needs the omitted values, and an omitted element may keep a row alive.
+            // The row that one replica seems to miss may be deleted there by an omitted tombstone.
+            unneeded = null;
+            GracePeriod tombstones =
+                    mayLackTombstones ? GracePeriod.ENDLESS : result.question().grace();
+            ReadRound again = round(round.replicas(), result.question().ranges(), tombstones);
+            again.begin();
+            return await(again);
+        }
+        if (profile != null) {
+            profile.onReadRepair();
+        }
+        new BlockingReadRepair(calls, command.table(), level, waiting)
+                .repair(missing, round.replicas(), result.from());
+        return result;
+    }
+
+    @Override
+    public boolean row() {
+        try (RowCursor cursor = new Cursor(0)) {
+            boolean found = cursor.next() == RowCursor.Kind.ROW;
+            row.clear();
+            if (found) {
+                row.writeBytes(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
+            }
+            return found;
+        }
+    }
+
+    @Override
+    public byte[] rowArray() {
+        return row.array();
+    }
+
+    @Override
+    public int rowOffset() {
+        return 0;
+    }
+
+    @Override
+    public int rowLength() {
+        return row.length();
+    }
+
+    @Override
+    public RowCursor statics(int partition) {
+        if (ranges instanceof PartitionRanges partitions) {
+            return new Cursor(partitions.indexOfStatics(partition));
+        }
+        // of the partition in which the scan begins
+        byte[] key = command.key().toArray();
+        byte[] prefix = Arrays.copyOf(key, RowKeys.partitionLength(key, 0));
+        return new Cursor(PartitionRanges.statics(prefix), keyspace.of(RowKeys.token(key, 0)));
+    }
+
+    @Override
+    public RowCursor range(int partition, int range) {
+        if (!(ranges instanceof PartitionRanges partitions)) {
+            throw new IllegalStateException("The command does not read partitions by their keys");
+        }
+        return new Cursor(partitions.indexOf(partition, range));
+    }
+
+    @Override
+    public RowCursor scan() {
+        if (ranges.isEmpty()) { // the paging state is past the end of the token range
+            return new MergeCursor().open(new RowCursor[0], 0, false);
+        }
+        List<IndexSearch> searches = searches();
+        if (searches.isEmpty()) {
+            return new Cursor(0);
+        }
+        ReplicaIndexScan places =
+                new ReplicaIndexScan(
+                        new NarrowedRounds(),
+                        searches,
+                        command.table().hasStatic(),
+                        ranges,
+                        sets,
+                        scanned,
+                        ahead);
+        narrowed = places;
+        return places;
+    }
+
+    /// What narrows the scan: conditions, or without one where the nearest vectors are.
+    private List<IndexSearch> searches() {
+        IndexSearch nearest = command.nearest();
+        return command.searches().isEmpty() && nearest != null
+                ? List.of(nearest)
+                : command.searches();
+    }
+
+    @Override
+    public boolean hasFarther() {
+        ReplicaIndexScan last = narrowed;
+        narrowed = null;
+        return last != null && last.hasFarther();
+    }
+
+    private final class NarrowedRounds implements ReplicaIndexScan.Rounds {
+        @Override
+        public Supplier<ReadRound.Result> places(
+                ReplicaSet replicas, List<KeyRange> searched, int placesMax) {
+            ReadRequest question =
+                    new ReadRequest(command.table().id(), placesMax, bytesMax, grace, searched);
+            ReadRound round = round(replicas, question);
+            round.begin();
+            return () -> {
+                waiting.await(round::isOver);
+                return round.result();
+            };
+        }
+
+        @Override
+        public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked) {
+            ReadRound round = ReplicaReadMerger.this.begin(replicas, asked);
+            return () -> await(round);
+        }
+    }
+
+    @Override
+    public void close() {
+        Charge.refund(chargedBytes);
+        chargedBytes = 0;
+    }
+
+    /// Over one range, or, in a scan, over one after the other.
+    private final class Cursor implements RowCursor {
+        private int index;
+        private KeyRange range;
+        private ReplicaSet replicas;
+        private RowCursor current;
+        private byte @Nullable [] restAt; // behind which not all have answered
+        private int restRowBytes; // see KeyRange.rowBytes
+        private final ByteWriter wanted = new ByteWriter(0);
+        private boolean isSkipping;
+        private Kind kind = Kind.END;
+
+        Cursor(int index) {
+            this.index = index;
+            range = ranges.get(index);
+            replicas = sets.get(index);
+            Fetched known = fetched(index);
+            current = merge(known.result(), known.section());
+        }
+
+        Cursor(KeyRange range, ReplicaSet replicas) {
+            index = ranges.size();
+            this.range = range;
+            this.replicas = replicas;
+            current = merge(await(ReplicaReadMerger.this.begin(replicas, List.of(range))), 0);
+        }
+
+        private RowCursor merge(ReadRound.Result result, int section) {
+            List<ReadResponse> answers = result.answers();
+            RowCursor[] sources = new RowCursor[answers.size()];
+            restAt = null;
+            for (int i = 0; i < sources.length; i++) {
+                sources[i] = answers.get(i).open(section, range.reversed);
+                byte[] rest = answers.get(i).rest(section);
+                if (rest != null && (restAt == null || isBefore(rest, 0, rest.length, restAt))) {
+                    restAt = rest;
+                    restRowBytes = answers.get(i).restRowBytes(section);
+                }
+            }
+            return sources.length == 1
+                    ? sources[0]
+                    : new MergeCursor().open(sources, sources.length, range.reversed);
+        }
+
+        /// In the direction of reading. In reverse the rest ends before its key.
+        private boolean isBefore(byte[] key, int offset, int length, byte[] other) {
+            int order = RowKeys.compare(key, offset, length, other, 0, other.length);
+            return range.reversed ? order > 0 : order < 0;
+        }
+
+        @Override
+        public Kind next() {
+            while (true) {
+                kind = current.next();
+                byte[] end = restAt;
+                if (kind != Kind.END && (end == null || isAnswered(end))) {
+                    isSkipping = false;
+                    if (kind == Kind.ROW) {
+                        scanned.row();
+                    }
+                    return kind;
+                }
+                if (end != null) {
+                    goOn(end);
+                } else if (command.kind() == ReadCommand.Kind.SCAN && index + 1 < ranges.size()) {
+                    goToNextRange();
+                } else {
+                    kind = Kind.END;
+                    return kind;
+                }
+            }
+        }
+
+        private boolean isAnswered(byte[] end) {
+            int order =
+                    RowKeys.compare(
+                            current.keyArray(),
+                            current.keyOffset(),
+                            current.keyLength(),
+                            end,
+                            0,
+                            end.length);
+            return range.reversed ? order >= 0 : order < 0;
+        }
+
+        /// Asks for what comes behind a key, or behind what is skipped.
+        private void goOn(byte[] end) {
+            requireTime();
+            boolean isSkipped = isSkipping && isBefore(end, 0, end.length, wanted.toArray());
+            range = isSkipped ? range.rest(wanted.toArray(), 0) : range.rest(end, restRowBytes);
+            bytesMax = Math.min(ANSWER_BYTES_MAX, 2 * bytesMax);
+            rowsMax = rowsMax > Integer.MAX_VALUE / 4 ? rowsMax : 4 * rowsMax;
+            if (range.isEmpty()) {
+                restAt = null;
+                current = new MergeCursor().open(new RowCursor[0], 0, range.reversed);
+                return;
+            }
+            current = merge(await(ReplicaReadMerger.this.begin(replicas, List.of(range))), 0);
+            skipInCurrent();
+        }
+
+        private void goToNextRange() {
+            fetched.remove(index); // nobody comes back to it
+            index++;
+            while (isSkipping
+                    && index + 1 < ranges.size()
+                    && !isBefore(wanted.array(), 0, wanted.length(), ranges.get(index).end)) {
+                index++;
+            }
+            range = ranges.get(index);
+            replicas = sets.get(index);
+            Fetched known = fetched(index);
+            current = merge(known.result(), known.section());
+            skipInCurrent();
+        }
+
+        private void skipInCurrent() {
+            if (isSkipping) {
+                current.skipTo(wanted.array(), 0, wanted.length());
+            }
+        }
+
+        @Override
+        public void skipTo(byte[] key, int offset, int length) {
+            wanted.clear().writeBytes(key, offset, length);
+            isSkipping = true;
+            current.skipTo(key, offset, length);
+        }
+
+        @Override
+        public Kind kind() {
+            return kind;
+        }
+
+        @Override
+        public byte[] keyArray() {
+            return current.keyArray();
+        }
+
+        @Override
+        public int keyOffset() {
+            return current.keyOffset();
+        }
+
+        @Override
+        public int keyLength() {
+            return current.keyLength();
+        }
+
+        @Override
+        public byte[] valueArray() {
+            return current.valueArray();
+        }
+
+        @Override
+        public int valueOffset() {
+            return current.valueOffset();
+        }
+
+        @Override
+        public int valueLength() {
+            return current.valueLength();
+        }
+
+        @Override
+        public long beforeTimestamp() {
+            return current.beforeTimestamp();
+        }
+
+        @Override
+        public int beforeDeletionTime() {
+            return current.beforeDeletionTime();
+        }
+
+        @Override
+        public long afterTimestamp() {
+            return current.afterTimestamp();
+        }
+
+        @Override
+        public int afterDeletionTime() {
+            return current.afterDeletionTime();
+        }
+
+        @Override
+        public void close() {
+            current.close();
+        }
+    }
+}

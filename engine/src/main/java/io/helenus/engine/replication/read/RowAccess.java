@@ -1,0 +1,35 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.sstable.model.RowCursor;
+
+/// A snapshot of the rows that a [ReadCommand] selects, pinned until it is closed. One thread. The caller closes each
+/// cursor before it opens the next.
+public interface RowAccess extends AutoCloseable {
+    /// Finds the row of a command of one row, merged and with deletions applied.
+    ///
+    /// @return whether there is anything; the value is then in [#rowArray]
+    boolean row();
+
+    byte[] rowArray();
+
+    int rowOffset();
+
+    int rowLength();
+
+    /// The static entries of a partition of the command; of a scan, the partition in which it begins.
+    RowCursor statics(int partition);
+
+    /// The entries at one of the positions of a partition.
+    ///
+    /// @param range index of the positions among those of the command
+    RowCursor range(int partition, int range);
+
+    /// All entries of a scan.
+    RowCursor scan();
+
+    /// Whether cursors since the last call have left rows out whose vectors are farther than those of as many others.
+    boolean hasFarther();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,77 @@
+/// The coordinator's read path: it reads from as many replicas as the consistency level requires, merges their
+/// responses and performs read repair.
+///
+/// | class | purpose |
+/// |---|---|
+/// | `ReadCommand`, `PositionRange` | describe a read completely before it starts |
+/// | `ReadExecutor` | the entry point: chooses between a local and a replicated read |
+/// | `RowAccess` | the rows of a command, as cursors |
+/// | `AsyncRead` | a replicated read that no thread waits for |
+/// | `ReplicaReadMerger` | requests ranges in rounds, merges the responses and triggers read repair |
+/// | `ReadRound` | one request to the replicas of some ranges, with speculative retry |
+/// | `PartitionRanges` | the key ranges of a read by partition key |
+/// | `RangeReadAhead` | how many token ranges a scan requests at a time |
+/// | `ReplicaIndexScan`, `GroupedReads` | an index query across replicas, with one request per replica set |
+/// | `ReadProfile` | what each replica did, for `EXPLAIN ANALYZE` |
+/// | `ReplicaDiff` | computes the mutations that each replica is missing |
+/// | `BlockingReadRepair`, `RepairRound` | send those mutations and wait for the acknowledgements |
+///
+/// Called by the query layer on the thread of the request, and by Paxos and anti-entropy repair. Responses arrive on
+/// any thread.
+///
+/// # Threads
+///
+/// - If the consistency level needs one replica and this node is a replica, the read is local. It runs on the event
+///   loop unless it needs a block from disk. If that block is corrupt, the read restarts as a replicated one.
+/// - A read of one row or a few ranges sends its requests from the event loop, and runs there again when the responses
+///   have arrived (`AsyncRead`). No thread waits.
+/// - If that read needs read repair or a second round, it restarts on a virtual thread, which blocks. All other
+///   replicated reads start there.
+///
+/// # Requests and merging
+///
+/// The coordinator requests full data, including tombstones, and not digests: most responses cost less than a second
+/// round trip. A replica may end its response early ([io.helenus.engine.replication.replica.protocol]). The coordinator merges, by
+/// timestamp as for SSTables, only up to the key that all responses cover, and then requests the rest.
+///
+/// Replicas are chosen in order of proximity, but a replica that is much slower than another in its data centre comes
+/// after that one. A failed replica is replaced by the next. If responses to a read by partition key take longer than
+/// the table's `speculative_retry`, the coordinator sends the request to one more replica and uses the first responses
+/// to arrive.
+///
+/// # Projection
+///
+/// A `SELECT` names the columns that it neither returns nor filters on, if all live replicas have internode version 5.
+/// Replicas replace the large values of those columns by empty ones, and send only enough elements of their collections
+/// to show how long the row exists ([io.helenus.sstable.model.Projection]). A response says whether it has omitted
+/// anything. Such responses are used only if they agree, because then every replica has the cells that keep a row alive.
+/// If they differ, the coordinator requests whole rows for the rest of the page, so read repair never writes an omitted
+/// value. The reads of LWT conditions and of anti-entropy repair are not projected.
+///
+/// # Read repair
+///
+/// Read repair is part of every read that gets responses from more than one replica, unless the table sets `read_repair
+/// = 'NONE'`. It covers only the data that was read and the replicas that responded. There is no background read
+/// repair.
+///
+/// 1. `ReplicaReadMerger` passes the responses of a round to `ReplicaDiff`, which compares each with the merged result
+///    and builds mutations from the cells and tombstones that the replica is missing.
+/// 2. `BlockingReadRepair` sends these mutations to the stale replicas as ordinary writes, with their original
+///    timestamps. Live pending replicas get them too, because they may have streamed from a stale replica.
+///    `RepairRound` sends a mutation that exceeds a commit log record in parts, in order.
+/// 3. The read waits for the acknowledgements before it returns, so a later quorum read cannot return older data.
+/// 4. If a replica fails, or has not responded after a tenth of the write timeout, its mutations also go to a replica
+///    that was not read and counts for the consistency level, and either acknowledgement will do. If none is left, the
+///    client gets a read failure, or a read timeout if no replica has given a reason.
+///
+/// Quorum reads are therefore monotonic, with one exception:
+/// a write that was never acknowledged may be read and then disappear when its range moves.
+///
+/// Replicas omit tombstones older than `gc_grace_seconds` ([io.helenus.engine.replication.replica.protocol.GracePeriod]). Otherwise
+/// read repair would copy them back to replicas that have purged them. With `tombstone_gc` mode `repair`, such a tombstone
+/// may shadow a row on a replica that was down for longer. So if the responses differ, the coordinator repeats the
+/// request with all tombstones, and merges and repairs those responses instead.
+@NullMarked
+package io.helenus.engine.replication.read;
+
+import org.jspecify.annotations.NullMarked;

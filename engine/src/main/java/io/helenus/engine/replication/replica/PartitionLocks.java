@@ -1,0 +1,336 @@
+package io.helenus.engine.replication.replica;
+
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Serializes read-before-write operations on a partition, from the read to the end of the write. A waiter is called
+/// back when it gets the lock; no thread blocks. Any thread.
+///
+/// An LWT holds its lock over several round trips and fsyncs, so other partitions must not wait for it. Tokens are
+/// therefore locked individually, in stripes of four slots. The 1,024 slots bound the operations in progress, and with
+/// them their memory. An operation with several tokens in one stripe locks that stripe exclusively. Stripes are locked
+/// in ascending order, which prevents deadlock.
+///
+/// A request waits until its [Timeout]. It then leaves the queue and is never run. One timer checks all waiters, and runs
+/// only while there are any.
+public final class PartitionLocks {
+    private static final int STRIPES = 256;
+    private static final int SLOTS = 4;
+
+    private static final long CHECK_NANOS = 50_000_000;
+
+    private final Stripe[] stripes = new Stripe[STRIPES];
+    private final Executor executor;
+    private final Timer timer;
+    private final LongSupplier nanoTime;
+    private final long timeoutNanos;
+    private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
+
+    /// Ends a request's wait for its locks.
+    ///
+    /// @param nanos the longest wait
+    /// @param isExpired whether the request's own deadline has passed
+    /// @param onTimeout runs instead of the task, on any thread; must return quickly
+    public record Timeout(long nanos, BooleanSupplier isExpired, Runnable onTimeout) {}
+
+    /// @param executor runs what had to wait; it may wait for a disk
+    /// @param timeout the longest wait, unless a request has a [Timeout] of its own
+    public PartitionLocks(Executor executor, Timer timer, LongSupplier nanoTime, Duration timeout) {
+        this.executor = executor;
+        this.timer = timer;
+        this.nanoTime = nanoTime;
+        timeoutNanos = timeout.toNanos();
+        for (int i = 0; i < STRIPES; i++) {
+            stripes[i] = new Stripe();
+        }
+    }
+
+    /// Locks these partitions if all of them are free.
+    ///
+    /// @return null if it would have to wait
+    public @Nullable Turn tryEnter(long... tokens) {
+        Turn turn = new Turn(claimsOf(tokens), null, null);
+        while (turn.entered < turn.claims.length) {
+            Claim claim = turn.next();
+            if (!stripes[claim.stripe].tryLock(claim)) {
+                turn.end();
+                return null;
+            }
+            turn.entered++;
+        }
+        return turn;
+    }
+
+    /// Queues a request for these partitions.
+    ///
+    /// @param task gets the locks, on the executor
+    public void enter(Task task, Timeout timeout, long... tokens) {
+        advance(new Turn(claimsOf(tokens), task, timeout));
+    }
+
+    /// The same with the default timeout.
+    ///
+    /// @param failed gets a [RequestDroppedException] if the request times out
+    public void enter(
+            Task task,
+            BooleanSupplier isExpired,
+            Consumer<RuntimeException> failed,
+            long... tokens) {
+        Runnable onTimeout = () -> failed.accept(RequestDroppedException.expired());
+        enter(task, new Timeout(timeoutNanos, isExpired, onTimeout), tokens);
+    }
+
+    /// Queues without a timeout: for background work, and for a write that has begun and must be completed.
+    ///
+    /// @param task gets the turn when it has come, on the executor
+    public void enter(Task task, long... tokens) {
+        advance(new Turn(claimsOf(tokens), task, null));
+    }
+
+    /// Queues for all partitions that there are.
+    ///
+    /// @param task gets the turn when it has come, on the executor
+    public void enterAll(Task task) {
+        Claim[] all = IntStream.range(0, STRIPES).mapToObj(Claim::exclusive).toArray(Claim[]::new);
+        advance(new Turn(all, task, null));
+    }
+
+    /// What is done in a turn, which it has to end.
+    @FunctionalInterface
+    public interface Task {
+        void run(Turn turn);
+    }
+
+    /// One claim for each stripe, in locking order.
+    private static Claim[] claimsOf(long[] tokens) {
+        if (tokens.length == 1) {
+            return new Claim[] {Claim.of(tokens[0])};
+        }
+        Claim[] claims = new Claim[tokens.length];
+        Arrays.setAll(claims, i -> Claim.of(tokens[i]));
+        Arrays.sort(claims, (a, b) -> Integer.compare(a.stripe, b.stripe));
+        int count = 0;
+        for (Claim claim : claims) {
+            if (count == 0 || claims[count - 1].stripe != claim.stripe) {
+                claims[count++] = claim;
+            } else if (claims[count - 1].token != claim.token) {
+                claims[count - 1] = Claim.exclusive(claim.stripe);
+            }
+        }
+        return Arrays.copyOf(claims, count);
+    }
+
+    private void advance(Turn turn) {
+        while (turn.entered < turn.claims.length) {
+            if (!stripes[turn.next().stripe].lockOrQueue(turn)) {
+                scheduleCheck();
+                return;
+            }
+            turn.entered++;
+        }
+        executor.execute(turn);
+    }
+
+    private void advanceGranted(List<Turn> granted) {
+        for (Turn waiter : granted) {
+            waiter.entered++;
+            advance(waiter);
+        }
+    }
+
+    private void scheduleCheck() {
+        if (!isCheckScheduled.get() && isCheckScheduled.compareAndSet(false, true)) {
+            timer.after(CHECK_NANOS, this::dropExpired);
+        }
+    }
+
+    private void dropExpired() {
+        isCheckScheduled.set(false);
+        long now = nanoTime.getAsLong();
+        List<Turn> expired = new ArrayList<>();
+        for (Stripe stripe : stripes) {
+            if (stripe.hasWaiters()) {
+                scheduleCheck();
+                advanceGranted(stripe.removeExpired(now, expired));
+            }
+        }
+        expired.forEach(Turn::timeOut);
+    }
+
+    /// @param token ignored if the claim is exclusive
+    private record Claim(int stripe, long token, boolean isExclusive) {
+        static Claim of(long token) {
+            return new Claim(Math.floorMod(Long.hashCode(token), STRIPES), token, false);
+        }
+
+        static Claim exclusive(int stripe) {
+            return new Claim(stripe, 0, true);
+        }
+    }
+
+    /// A claim overtakes waiters for other tokens, but no exclusive one, which would starve. Guarded by its monitor.
+    private static final class Stripe {
+        private final long[] locked = new long[SLOTS];
+        private final Queue<Turn> waiting = new ArrayDeque<>(0);
+        private int count;
+        private boolean isExclusive;
+        private int exclusiveWaiters;
+
+        synchronized boolean tryLock(Claim claim) {
+            return exclusiveWaiters == 0 && lockIfFree(claim);
+        }
+
+        synchronized boolean lockOrQueue(Turn turn) {
+            if (tryLock(turn.next())) {
+                return true;
+            }
+            waiting.add(turn);
+            exclusiveWaiters += turn.next().isExclusive ? 1 : 0;
+            return false;
+        }
+
+        /// @return the waiters that now hold their claims
+        synchronized List<Turn> unlock(Claim claim) {
+            if (claim.isExclusive) {
+                isExclusive = false;
+            } else {
+                int slot = slotOf(claim.token);
+                locked[slot] = locked[--count];
+            }
+            return waiting.isEmpty() ? List.of() : grant(claim.isExclusive ? SLOTS : 1);
+        }
+
+        synchronized boolean hasWaiters() {
+            return !waiting.isEmpty();
+        }
+
+        /// @param expired gets the waiters that are removed
+        /// @return the waiters that now hold their claims, as an exclusive one ahead of them has left
+        synchronized List<Turn> removeExpired(long now, List<Turn> expired) {
+            int exclusiveBefore = exclusiveWaiters;
+            for (int left = waiting.size(); left > 0; left--) {
+                Turn waiter = waiting.remove();
+                if (waiter.isExpired(now)) {
+                    expired.add(waiter);
+                    exclusiveWaiters -= waiter.next().isExclusive ? 1 : 0;
+                } else {
+                    waiting.add(waiter);
+                }
+            }
+            return exclusiveWaiters == exclusiveBefore ? List.of() : grant(SLOTS);
+        }
+
+        /// @param freed slots; no more waiters can proceed, so the queue of a hot partition is not scanned to its end
+        private List<Turn> grant(int freed) {
+            List<Turn> granted = new ArrayList<>(freed);
+            for (Iterator<Turn> each = waiting.iterator();
+                    each.hasNext() && granted.size() < freed; ) {
+                Turn waiter = each.next();
+                Claim claim = waiter.next();
+                if (lockIfFree(claim)) {
+                    each.remove();
+                    granted.add(waiter);
+                    exclusiveWaiters -= claim.isExclusive ? 1 : 0;
+                }
+                if (claim.isExclusive) {
+                    break;
+                }
+            }
+            return granted;
+        }
+
+        private boolean lockIfFree(Claim claim) {
+            if (isExclusive) {
+                return false;
+            }
+            if (claim.isExclusive) {
+                isExclusive = count == 0;
+                return isExclusive;
+            }
+            if (count == SLOTS || slotOf(claim.token) >= 0) {
+                return false;
+            }
+            locked[count++] = claim.token;
+            return true;
+        }
+
+        private int slotOf(long token) {
+            for (int i = 0; i < count; i++) {
+                if (locked[i] == token) {
+                    return i;
+                }
+            }
+            return -1;
+        }
+    }
+
+    /// The right to read and write some partitions, until it is given back.
+    public final class Turn implements Runnable {
+        private final Claim[] claims;
+        private final @Nullable Task task;
+        private final @Nullable Timeout timeout;
+        private final long deadlineNanos;
+        private int entered; // by the thread that advances it; the stripes' monitors order those
+        private boolean ended;
+
+        private Turn(Claim[] claims, @Nullable Task task, @Nullable Timeout timeout) {
+            this.claims = claims;
+            this.task = task;
+            this.timeout = timeout;
+            deadlineNanos = timeout == null ? 0 : nanoTime.getAsLong() + timeout.nanos();
+        }
+
+        private boolean isExpired(long now) {
+            return timeout != null
+                    && (now - deadlineNanos >= 0 || timeout.isExpired().getAsBoolean());
+        }
+
+        private void timeOut() {
+            end();
+            if (timeout != null) {
+                Callbacks.logged(timeout.onTimeout()).run();
+            }
+        }
+
+        private Claim next() {
+            return claims[entered];
+        }
+
+        @Override
+        public void run() {
+            if (timeout != null && isExpired(nanoTime.getAsLong())) {
+                timeOut();
+            } else if (task != null) {
+                task.run(this);
+            }
+        }
+
+        /// Any thread, more than once if need be.
+        public void end() {
+            synchronized (this) {
+                if (ended) {
+                    return;
+                }
+                ended = true;
+            }
+            for (int i = 0; i < entered; i++) {
+                advanceGranted(stripes[claims[i].stripe].unlock(claims[i]));
+            }
+        }
+    }
+}

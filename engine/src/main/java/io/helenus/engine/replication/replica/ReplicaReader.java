@@ -1,0 +1,254 @@
+package io.helenus.engine.replication.replica;
+
+import io.helenus.engine.replication.replica.protocol.GracePeriod;
+import io.helenus.engine.replication.replica.protocol.IndexNotBuiltException;
+import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.ReadResponseWriter;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import io.helenus.engine.replication.replica.protocol.ReversePurge;
+import io.helenus.engine.replication.replica.protocol.SSTableTrailer;
+import io.helenus.engine.replication.replica.protocol.UnknownTableException;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.ReadView;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.storage.index.format.PlaceCursor;
+import io.helenus.engine.storage.index.format.Places;
+import io.helenus.engine.util.tracing.Trace;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.MergeCursor;
+import io.helenus.sstable.model.Projection;
+import io.helenus.sstable.model.PurgingCursor;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Serves read requests from this node's storage. Any thread.
+public final class ReplicaReader {
+    /// Hears an answer, on the thread that asked or on one that may wait for a disk.
+    public interface Asker {
+        /// @param answer is the caller's after that
+        void answered(ByteWriter answer);
+
+        void failed(RuntimeException failure);
+
+        /// Whether the deadline has passed, so that work that has not begun should be dropped.
+        default boolean isExpired() {
+            return false;
+        }
+    }
+
+    /// What an answer is made with, by one thread at a time.
+    private static final class Desk {
+        final ReadContext context;
+        final ReadResponseWriter writer;
+
+        Desk(StorageEngine storage) {
+            context = storage.newReadContext();
+            // What one write can make of a row is read at one moment.
+            writer = new ReadResponseWriter(Math.min(ANSWER_BYTES_MAX, storage.recordBytesMax()));
+        }
+    }
+
+    /// Less than the lowest limit that messages can have.
+    private static final int ANSWER_BYTES_MAX = 16 << 20;
+
+    /// Omitted values are still read from storage, so they must end a response before its request times out.
+    private static final int OMITTED_BYTES_MAX = 64 << 20;
+
+    private final StorageEngine storage;
+    private final Executor readers;
+    private final Queue<Desk> idle = new ConcurrentLinkedQueue<>();
+
+    /// @param readers run what has to wait for a disk
+    public ReplicaReader(StorageEngine storage, Executor readers) {
+        this.storage = storage;
+        this.readers = readers;
+    }
+
+    /// Answers at once if all of it is in memory and not much, else later.
+    public void ask(ReadRequest question, Asker asker) {
+        ByteWriter answer = new ByteWriter(256);
+        try {
+            if (answer(question, false, answer)) {
+                asker.answered(answer);
+                return;
+            }
+        } catch (RuntimeException e) {
+            asker.failed(e);
+            return;
+        }
+        Trace trace = Trace.current();
+        Runnable again = () -> askWithDisk(question, asker);
+        if (trace != null) {
+            trace.add("Block cache miss: restarting the read on a reader thread");
+        }
+        try {
+            readers.execute(trace == null ? again : () -> trace.run(again));
+        } catch (RejectedExecutionException e) {
+            asker.failed(e);
+        }
+    }
+
+    private void askWithDisk(ReadRequest question, Asker asker) {
+        if (asker.isExpired()) {
+            asker.failed(RequestDroppedException.expired());
+            return;
+        }
+        ByteWriter answer = new ByteWriter(256);
+        try {
+            boolean _ = answer(question, true, answer);
+        } catch (RuntimeException e) {
+            asker.failed(e);
+            return;
+        }
+        asker.answered(answer);
+    }
+
+    /// @return false if it takes a disk, or too long, and may not
+    private boolean answer(ReadRequest question, boolean mayWait, ByteWriter out) {
+        TableStore table = storage.table(question.table());
+        if (table == null) {
+            throw new UnknownTableException(question.table());
+        }
+        Desk known = idle.poll();
+        Desk desk = known == null ? new Desk(storage) : known;
+        Set<Long> generations = question.profiled() ? new HashSet<>() : null;
+        desk.context.collectGenerations(generations);
+        BitSet unneeded = question.unneeded();
+        Projection projection = unneeded == null ? null : new Projection(unneeded);
+        BooleanSupplier hasReadEnough =
+                () -> projection != null && projection.omittedBytes() > OMITTED_BYTES_MAX;
+        try (ReadView view = table.read(desk.context)) {
+            view.project(projection);
+            for (KeyRange range : question.ranges()) {
+                int left = question.bytesMax() - out.length();
+                if ((left <= 0 || hasReadEnough.getAsBoolean()) && out.length() > 0) {
+                    break; // who asked goes on here
+                }
+                IndexSearch search = range.search;
+                if (search != null && mayWait && out.length() > 0 && view.isWide(search)) {
+                    desk.writer.skip(range.start, out); // others find less
+                    continue;
+                }
+                try (RowCursor cursor = open(view, range, question.grace(), projection, mayWait)) {
+                    int rows =
+                            desk.writer.write(
+                                    cursor,
+                                    range.reversed,
+                                    question.rowsMax(),
+                                    left,
+                                    hasReadEnough,
+                                    out);
+                    if (rows == ReadResponseWriter.CUT_SHORT && search == null) {
+                        break;
+                    }
+                }
+            }
+            Trace trace = Trace.current();
+            if (trace != null) {
+                trace.add(
+                        "Read %d bytes of %s in %d ranges"
+                                .formatted(out.length(), table.name(), question.ranges().size()));
+            }
+        } catch (BlockNotCachedException e) {
+            return false;
+        } finally {
+            idle.add(desk);
+        }
+        if (generations != null) {
+            SSTableTrailer.append(generations, out);
+        }
+        if (projection != null) {
+            out.writeByte(projection.omittedBytes() > 0 ? 1 : 0);
+        }
+        return true;
+    }
+
+    private static RowCursor open(
+            ReadView view,
+            KeyRange range,
+            GracePeriod grace,
+            @Nullable Projection projection,
+            boolean mayWait) {
+        IndexSearch search = range.search;
+        if (search != null) {
+            return places(view, range, search, mayWait);
+        }
+        byte[] start = range.startOfRow();
+        RowCursor all =
+                view.cursor(
+                        start,
+                        0,
+                        start.length,
+                        range.end,
+                        0,
+                        range.end.length,
+                        range.reversed,
+                        mode(range, mayWait));
+        if (range.rowBytes > 0) {
+            all = restOfRow(all, range);
+        }
+        if (projection != null) {
+            all =
+                    range.reversed
+                            ? projection.omitValues(all)
+                            : projection.omitValuesAndElements(all, grace.nowSeconds());
+        }
+        if (grace.isEndless()) {
+            return all;
+        }
+        return range.reversed ? ReversePurge.of(all, grace) : new PurgingCursor(all, grace);
+    }
+
+    /// Goes to the start of a range by way of its row and of its column's header, so that what these delete is left out:
+    /// who asks is not told of deletions that are past their time. A merge that skips has its source look at the next item,
+    /// without showing it yet.
+    private static RowCursor restOfRow(RowCursor fromRow, KeyRange range) {
+        RowCursor rest = new MergeCursor().open(new RowCursor[] {fromRow}, 1, false);
+        try {
+            rest.skipTo(range.start, 0, range.rowBytes);
+            rest.skipTo(range.start, 0, range.rowBytes + RowKeys.COLUMN_ID_BYTES);
+            rest.skipTo(range.start, 0, range.start.length);
+        } catch (RuntimeException e) {
+            rest.close();
+            throw e;
+        }
+        return rest;
+    }
+
+    private static RowCursor places(
+            ReadView view, KeyRange range, IndexSearch search, boolean mayWait) {
+        if (!mayWait && !search.isOneTerm()) {
+            throw BlockNotCachedException.INSTANCE; // all of them are looked through
+        }
+        if (search.isNearest()) {
+            Places nearest = view.nearest(search, range.start, range.end);
+            return new PlaceCursor(nearest, range.start, range.end);
+        }
+        Places places = view.places(search, mayWait ? ReadMode.FILL : ReadMode.CACHED);
+        if (places == null) {
+            throw new IndexNotBuiltException();
+        }
+        return new PlaceCursor(places, range.start, range.end);
+    }
+
+    private static ReadMode mode(KeyRange range, boolean mayWait) {
+        if (!mayWait) {
+            return ReadMode.CACHED;
+        }
+        return range.isScan() ? ReadMode.SCAN : ReadMode.FILL;
+    }
+}

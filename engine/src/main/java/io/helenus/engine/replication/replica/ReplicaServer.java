@@ -1,0 +1,302 @@
+package io.helenus.engine.replication.replica;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.placement.ClusterEpochs;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.ReadResponseDigest;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.replica.protocol.StoreHintRequest;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.tracing.Trace;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/// Serves the requests of other coordinators. A request is handled on the event loop where it arrives; if it has to wait,
+/// it is charged to a budget of [ReplicaAdmission] before the transport releases its bytes.
+public final class ReplicaServer {
+    /// Codes of failures, which the other node tells its client of.
+    public static final int FAILED = 256;
+
+    public static final int UNKNOWN_TABLE = 257;
+
+    /// Of replicas that this node has asked in turn.
+    public static final int TOO_FEW_ANSWERED = 258;
+
+    /// Who asks has not heard of nodes that came or went.
+    static final int BEHIND = 259;
+
+    /// Nor will it be later.
+    public static final int NOT_KEPT = 260;
+
+    /// The leader of a counter update takes no writes and has applied nothing, so another replica may lead it.
+    public static final int DECLINED = 270;
+
+    private static final List<Verb> SERVED =
+            List.of(
+                    Verb.READ,
+                    Verb.READ_DIGEST,
+                    Verb.READ_CHANGES,
+                    Verb.WRITE,
+                    Verb.COUNTER,
+                    Verb.SIBLING_LEAD,
+                    Verb.PAXOS,
+                    Verb.BATCH_LOG,
+                    Verb.KEEP,
+                    Verb.TRUNCATE,
+                    Verb.TRACED);
+
+    /// Handlers of the protocols that are built on top of a replica. Each gets requests that have been admitted.
+    public record Protocols(
+            Consumer<ReplicaRequest> counter,
+            Consumer<ReplicaRequest> siblings,
+            Consumer<ReplicaRequest> paxos,
+            Consumer<ReplicaRequest> batchlog,
+            Consumer<ReplicaRequest> changes) {}
+
+    private final StorageEngine storage;
+    private final ReplicaAdmission admission;
+    private final ReplicaWriter writes;
+    private final ReplicaReader ranges;
+    private final Protocols protocols;
+    private final HintSink missed;
+    private final ClusterEpochs epochs;
+    private final LongSupplier nanoTime;
+
+    public ReplicaServer(
+            StorageEngine storage,
+            ReplicaAdmission admission,
+            ReplicaWriter writes,
+            ReplicaReader ranges,
+            Protocols protocols,
+            HintSink missed,
+            ClusterEpochs epochs,
+            LongSupplier nanoTime) {
+        this.protocols = protocols;
+        this.storage = storage;
+        this.admission = admission;
+        this.writes = writes;
+        this.ranges = ranges;
+        this.missed = missed;
+        this.epochs = epochs;
+        this.nanoTime = nanoTime;
+    }
+
+    public void register(Messenger messenger) {
+        for (Verb verb : SERVED) {
+            messenger.register(verb, (from, message) -> receive(messenger, from, message));
+        }
+    }
+
+    private void receive(Messenger messenger, Endpoint from, Message message) {
+        if (message.epoch() < epochs.oldestServed()) {
+            messenger.fail(
+                    from,
+                    message,
+                    BEHIND,
+                    "Coordinator %s is at metadata epoch %d, and token ranges have moved since"
+                            .formatted(from, message.epoch()));
+        } else if (message.epoch() > epochs.epoch()) {
+            admission
+                    .epochQueue()
+                    .add(
+                            message.epoch(),
+                            message.deadlineNanos(),
+                            message.payloadBytes(),
+                            new Early(messenger, from, message));
+        } else if (message.verb() == Verb.TRACED) {
+            trace(messenger, from, message);
+        } else {
+            admit(
+                    new ReplicaRequest(
+                            this,
+                            messenger,
+                            from,
+                            message,
+                            message.verb(),
+                            message.payload(),
+                            null));
+        }
+    }
+
+    /// A request from a later epoch.
+    private final class Early implements EpochWaitQueue.Request {
+        private final Messenger messenger;
+        private final Endpoint from;
+        private final Message message;
+
+        Early(Messenger messenger, Endpoint from, Message message) {
+            this.messenger = messenger;
+            this.from = from;
+            this.message = message;
+        }
+
+        @Override
+        public void resume() {
+            receive(messenger, from, message);
+        }
+
+        @Override
+        public void rejected() {
+            messenger.reject(from, message);
+        }
+
+        @Override
+        public void timedOut() {
+            messenger.onExpired(message.verb());
+        }
+    }
+
+    private void admit(ReplicaRequest request) {
+        Verb verb = request.verb();
+        if (verb == Verb.READ || verb == Verb.READ_DIGEST || verb == Verb.READ_CHANGES) {
+            admission.read(request);
+        } else {
+            admission.write(request);
+        }
+    }
+
+    /// Starts a request that has been admitted.
+    void serve(ReplicaRequest request) {
+        switch (request.verb()) {
+            case READ -> read(request);
+            case READ_DIGEST -> digest(request);
+            case READ_CHANGES -> protocols.changes().accept(request);
+            case WRITE -> writes.apply(request.bytes(), request.origin(), request);
+            case COUNTER -> protocols.counter().accept(request);
+            case SIBLING_LEAD -> protocols.siblings().accept(request);
+            case PAXOS -> protocols.paxos().accept(request);
+            case BATCH_LOG -> protocols.batchlog().accept(request);
+            case KEEP -> keep(request);
+            case TRUNCATE -> truncate(request);
+            default ->
+                    request.failed(
+                            new ReplicaFormatException(request.verb() + " cannot be traced"));
+        }
+    }
+
+    ReplicaWriter writes() {
+        return writes;
+    }
+
+    ReplicaAdmission admission() {
+        return admission;
+    }
+
+    /// Serves what a [io.helenus.engine.replication.request.TracedRequest] asks for, and tells what was done.
+    private void trace(Messenger messenger, Endpoint from, Message message) {
+        ByteBuffer payload = message.payload();
+        Trace trace = new Trace(nanoTime);
+        Verb verb =
+                payload.remaining() < Short.BYTES
+                        ? Verb.UNKNOWN
+                        : Verb.of(Short.toUnsignedInt(payload.getShort()));
+        trace.add("%s received from /%s".formatted(verb, from));
+        ReplicaRequest request =
+                new ReplicaRequest(this, messenger, from, message, verb, payload.slice(), trace);
+        trace.run(() -> admit(request));
+    }
+
+    /// Stands in for a replica.
+    private void keep(ReplicaRequest request) {
+        StoreHintRequest write;
+        try {
+            write = StoreHintRequest.decode(request.bytes());
+        } catch (ReplicaFormatException e) {
+            request.failed(e);
+            return;
+        }
+        boolean isBeingKept =
+                missed.keep(
+                        write.host(),
+                        write.payload(),
+                        write.begunMillis(),
+                        write.graceSeconds(),
+                        isKept -> {
+                            if (isKept) {
+                                request.applied();
+                            } else {
+                                request.failed(notKept());
+                            }
+                        });
+        if (!isBeingKept) {
+            request.refused(NOT_KEPT, "This node is not accepting hints for host " + write.host());
+        }
+    }
+
+    private static IllegalStateException notKept() {
+        return new IllegalStateException("Failed to store the hint");
+    }
+
+    private void read(ReplicaRequest request) {
+        ReadRequest question;
+        try {
+            question = ReadRequest.decode(request.payload());
+        } catch (ReplicaFormatException e) {
+            request.failed(e);
+            return;
+        }
+        ranges.ask(question, request);
+    }
+
+    private void digest(ReplicaRequest request) {
+        ReadRequest question;
+        try {
+            question = ReadRequest.decode(request.payload());
+        } catch (ReplicaFormatException e) {
+            request.failed(e);
+            return;
+        }
+        ranges.ask(question, new DigestAsker(question.ranges().size(), request));
+    }
+
+    /// Passes on the digest of an answer.
+    public record DigestAsker(int ranges, ReplicaReader.Asker asker)
+            implements ReplicaReader.Asker {
+        @Override
+        public void answered(ByteWriter answer) {
+            asker.answered(ReadResponseDigest.of(answer, ranges));
+        }
+
+        @Override
+        public void failed(RuntimeException failure) {
+            asker.failed(failure);
+        }
+
+        @Override
+        public boolean isExpired() {
+            return asker.isExpired();
+        }
+    }
+
+    private void truncate(ReplicaRequest request) {
+        ByteBuffer payload = request.payload().duplicate();
+        TableStore table =
+                payload.remaining() == 2 * Long.BYTES
+                        ? storage.table(new UUID(payload.getLong(), payload.getLong()))
+                        : null;
+        if (table == null) {
+            request.failed(
+                    new IllegalArgumentException(
+                            "The table to truncate does not exist on this node"));
+            return;
+        }
+        Callbacks.whenComplete(
+                writes.truncate(table),
+                (_, failure) -> {
+                    if (failure == null) {
+                        request.applied();
+                    } else {
+                        request.failed(failure);
+                    }
+                });
+    }
+}

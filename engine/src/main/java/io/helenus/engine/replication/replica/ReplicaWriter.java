@@ -1,0 +1,204 @@
+package io.helenus.engine.replication.replica;
+
+import io.helenus.engine.replication.replica.protocol.UnknownTableException;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.storage.MissingViewUpdatesException;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.incarnation.EndedIncarnationException;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.tracing.Trace;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// Applies writes to this node's storage, with their view updates. Writes wait in the [StorageWaitQueue] while storage
+/// catches up. Any thread.
+///
+/// | write | admitted and given a deadline by |
+/// |---|---|
+/// | from another node | [ReplicaRequest] |
+/// | the local replica's part of a client's write | [io.helenus.engine.replication.write.WriteRound] |
+/// | repair, replay, batchlog entry | the `admit` methods here |
+/// | to a keyspace that has no other replica | nobody: the client's budget bounds it; see [io.helenus.engine.replication.write.WriteCompletion#expiresWhen] |
+public final class ReplicaWriter {
+    private final StorageEngine storage;
+    private final ViewMaintenance views;
+    private final ReplicaAdmission admission;
+    private final long timeoutNanos;
+    private volatile ChangeFence fence = ChangeFence.NONE;
+
+    /// @param timeoutNanos of writes that bring no deadline
+    public ReplicaWriter(
+            StorageEngine storage,
+            ViewMaintenance views,
+            ReplicaAdmission admission,
+            long timeoutNanos) {
+        this.storage = storage;
+        this.views = views;
+        this.admission = admission;
+        this.timeoutNanos = timeoutNanos;
+    }
+
+    /// Called once, before the first write.
+    public void fenceWith(ChangeFence changes) {
+        fence = changes;
+    }
+
+    /// @see ChangeFence#oldestEpoch
+    long oldestEpoch() {
+        return fence.oldestEpoch();
+    }
+
+    /// Admits a payload and applies it.
+    ///
+    /// @param callback always called, perhaps within this call
+    public void admit(byte[] payload, WriteOrigin origin, WriteCallback callback) {
+        admit(origin, payload.length, task -> apply(payload, origin, task), callback);
+    }
+
+    /// Admits a batchlog entry and applies it.
+    ///
+    /// @param batch whose bytes nobody changes any more
+    /// @param observer wraps the callback that storage gets, and so sees the write end even after its timeout
+    /// @param callback always called, perhaps within this call
+    public void admit(
+            WriteBatch batch, UnaryOperator<WriteCallback> observer, WriteCallback callback) {
+        admit(
+                WriteOrigin.CLIENT,
+                bytes(batch),
+                task -> begin(batch, false, observer.apply(task)),
+                callback);
+    }
+
+    private void admit(
+            WriteOrigin origin, long bytes, Consumer<WriteCallback> work, WriteCallback callback) {
+        long deadline = admission.nanoTime() + timeoutNanos;
+        admission.write(new LocalWriteTask(admission, origin, deadline, bytes, work, callback));
+    }
+
+    public static long bytes(WriteBatch batch) {
+        long bytes = 0;
+        for (int i = 0; i < batch.count(); i++) {
+            bytes += batch.length(i);
+        }
+        return bytes;
+    }
+
+    /// Applies the payload of a [ReplicaTask] that has been admitted.
+    ///
+    /// @param task always called, perhaps within this call
+    public void apply(byte[] payload, WriteOrigin origin, WriteCallback task) {
+        WriteBatch batch;
+        try {
+            batch = WritePayload.read(payload, false, this::table);
+        } catch (RuntimeException e) {
+            task.failed(e);
+            return;
+        }
+        if (batch.count() == 0) {
+            task.applied(); // it came too late
+        } else {
+            boolean isForced = WritePayload.isForced(payload);
+            // Paxos commits are fsynced. Their holds protect their changes, not the fence.
+            boolean isFenced = origin == WriteOrigin.CLIENT && !isForced;
+            TableStore ended = isFenced ? batch.firstEnded() : null;
+            if (ended != null && !ended.isIncarnationChanging()) {
+                // The coordinator has missed a TRUNCATE that may have returned before this write
+                // began.
+                task.failed(new EndedIncarnationException(ended.toString()));
+                return;
+            }
+            begin(batch, isForced, fence.guard(batch, isFenced, task));
+        }
+    }
+
+    /// Applies a write of a [ReplicaTask] that has been admitted.
+    ///
+    /// @param batch whose bytes nobody changes any more
+    /// @param task always called, perhaps within this call
+    public void apply(WriteBatch batch, WriteCallback task) {
+        begin(batch, false, task);
+    }
+
+    private void begin(WriteBatch batch, boolean isForced, WriteCallback callback) {
+        if (storage.mayWrite()) {
+            writeNow(batch, isForced, callback);
+        } else {
+            enqueue(batch, isForced, callback);
+        }
+    }
+
+    /// Applies a write when storage has caught up.
+    ///
+    /// @param batch whose bytes nobody changes any more
+    public void enqueue(WriteBatch batch, boolean isForced, WriteCallback callback) {
+        admission.storageQueue().add(() -> writeNow(batch, isForced, callback), callback);
+    }
+
+    /// How long a record of the commit log can be.
+    public int recordBytesMax() {
+        return storage.recordBytesMax();
+    }
+
+    private TableStore table(UUID id) {
+        TableStore table = storage.table(id);
+        if (table == null) {
+            throw new UnknownTableException(id);
+        }
+        return table;
+    }
+
+    private void writeNow(WriteBatch batch, boolean isForced, WriteCallback callback) {
+        Trace trace = Trace.current();
+        if (trace != null) {
+            trace.add("Writing %d mutations to commit log and memtable".formatted(batch.count()));
+        }
+        WriteOutcome outcome;
+        try {
+            outcome = write(batch, isForced, callback);
+        } catch (RuntimeException e) {
+            callback.failed(e);
+            return;
+        }
+        if (outcome == WriteOutcome.APPLIED) {
+            callback.applied();
+        }
+    }
+
+    /// Writes what storage is ready for, with all that follows from it.
+    ///
+    /// @param isForced seen after its record has been forced
+    /// @param later told if this returns `LATER`
+    public WriteOutcome write(WriteBatch batch, boolean isForced, WriteCallback later) {
+        if (!batch.lacksFollowing()) {
+            try {
+                return isForced ? storage.writeForced(batch, later) : storage.write(batch, later);
+            } catch (MissingViewUpdatesException _) {
+                // somebody follows one of the tables by now
+            }
+        }
+        return views.write(batch, isForced, later);
+    }
+
+    /// The same with one mutation.
+    public WriteOutcome write(TableStore table, ByteWriter mutation, WriteCallback later) {
+        if (table.followers() == null) {
+            try {
+                return storage.write(table, mutation, later);
+            } catch (MissingViewUpdatesException _) {
+                // as above
+            }
+        }
+        return views.write(new WriteBatch().add(table, mutation), false, later);
+    }
+
+    /// Takes all rows of a table away, and all that follows from them.
+    public CompletionStage<?> truncate(TableStore table) {
+        return table.followers() == null ? table.truncate() : views.truncate(table);
+    }
+}

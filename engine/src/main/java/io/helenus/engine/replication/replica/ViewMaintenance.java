@@ -1,0 +1,17 @@
+package io.helenus.engine.replication.replica;
+
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import java.util.concurrent.CompletionStage;
+
+/// Applies changes to base tables together with the updates of their materialized views. Any thread.
+public interface ViewMaintenance {
+    /// @param isSynced whether the write becomes visible only after its commit log record is durable
+    /// @param later called if this returns `LATER`
+    WriteOutcome write(WriteBatch batch, boolean isSynced, WriteCallback later);
+
+    /// Truncates a base table and its views.
+    CompletionStage<?> truncate(TableStore table);
+}

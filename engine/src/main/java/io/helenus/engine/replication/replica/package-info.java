@@ -1,0 +1,42 @@
+/// The serving side of replication: it admits the requests of coordinators, including this node's own, and runs them
+/// against local storage.
+///
+/// | class | purpose |
+/// |---|---|
+/// | `ReplicaServer`, `ReplicaRequest` | receive, dispatch and respond to the requests of other nodes |
+/// | `ReplicaAdmission`, `ReplicaBudget` | admit all replica work, with a deadline and a memory budget |
+/// | `ReplicaTask`, `LocalWriteTask`, `LocalQueryTask` | one admitted request |
+/// | `WriteOrigin` | the source of a write, which sets its share of the budget |
+/// | `EpochWaitQueue`, `StorageWaitQueue` | requests that wait for metadata or for storage |
+/// | `ReplicaWriter` | applies writes to storage, with their view updates |
+/// | `ReplicaReader` | serves reads from storage |
+/// | `PartitionLocks` | serializes read-before-write operations on a partition, without blocking a thread |
+/// | `IncrementResolver`, `CounterClock` | turn counter increments into this node's shards |
+/// | `HintSink`, `ViewMaintenance`, `ChangeFence` | interfaces to hinted handoff, view updates and change feeds, which are in higher packages |
+///
+/// A request starts on the event loop where it arrives. A read moves to a reader thread if it needs a block from disk.
+/// The message formats are in [io.helenus.engine.replication.replica.protocol].
+///
+/// # Admission, deadlines and overload
+///
+/// Every request to this node as one of several replicas is a `ReplicaTask` that `ReplicaAdmission` starts. A task that
+/// does not finish at once is charged to a `ReplicaBudget` until it does.
+///
+/// | the task waits for | in | at its deadline |
+/// |---|---|---|
+/// | the coordinator's epoch | `EpochWaitQueue` | it is removed |
+/// | a flush or a commit log segment | `StorageWaitQueue` | it is removed |
+/// | a partition lock | `PartitionLocks` | it is removed |
+/// | a reader thread | the reader pool | it stays charged, and is dropped instead of run |
+/// | an fsync or other replicas | storage, `WriteRound` | it stays charged and continues, but is not acknowledged |
+///
+/// A full budget rejects new tasks. Hint replay, batchlog replay, anti-entropy repair, streamed rows and counter
+/// increments are rejected first, at half of the budget. Gossip and the metadata log bypass admission. The coordinator resends a rejected write while its client
+/// waits, and otherwise stores a hint.
+///
+/// A request fails if its epoch is more than one placement change behind, because its coordinator may have chosen
+/// former replicas.
+@NullMarked
+package io.helenus.engine.replication.replica;
+
+import org.jspecify.annotations.NullMarked;

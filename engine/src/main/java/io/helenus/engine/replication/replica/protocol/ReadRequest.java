@@ -1,0 +1,188 @@
+package io.helenus.engine.replication.replica.protocol;
+
+import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// A request for key ranges of a table. [io.helenus.engine.replication.replica.protocol] describes the response. Integers are
+/// big-endian; `varint` is unsigned LEB128.
+///
+/// | field        | type        | meaning                                                          |
+/// |--------------|-------------|------------------------------------------------------------------|
+/// | table        | 16          | its id                                                           |
+/// | rows         | u32         | row limit: a range's response may end there                      |
+/// | bytes        | u32         | size limit: the response may end                                 |
+/// | now          | u32         | seconds since 1970                                               |
+/// | grace        | u32         | seconds; older tombstones are omitted, unless now is 0           |
+/// | unneeded     | varint n, n | if projected: bit `i & 7` of byte `i >> 3` is set for column id i |
+/// | ranges       | …           | to the end, as follows                                           |
+/// | direction    | u8          | 0 ascending, 1 descending; 2 for places that an index names, see |
+/// |              |             | [io.helenus.engine.storage.index.format.PlaceCursor]; 3 ascending from within a  |
+/// |              |             | row                                                              |
+/// | start        | varint n, n | first key                                                        |
+/// | end          | varint n, n | the key after the last                                           |
+/// | row          | u32         | with direction 3: bytes of the start that are the row's key      |
+/// | index        | u32         | with direction 2: its id in the table                            |
+/// | kind         | u8          | with direction 2: 0 a range of terms, 1 one term, 2 the nearest  |
+/// |              |             | vectors                                                          |
+/// | from, to     | varint n, n | with direction 2: bounds of the postings; for the nearest vectors |
+/// |              |             | the other one, then u32 how many, u64 seconds since 1970         |
+///
+/// From internode version 4, the top bit of `rows` marks a request as profiled. From version 5, the top bit of
+/// `bytes` marks it as projected.
+///
+/// @param profiled whether the response is to end with an [SSTableTrailer]
+/// @param unneeded ids of the columns whose content the response may omit; null if the request is not projected
+public record ReadRequest(
+        UUID table,
+        int rowsMax,
+        int bytesMax,
+        GracePeriod grace,
+        List<KeyRange> ranges,
+        boolean profiled,
+        @Nullable BitSet unneeded) {
+    private static final int PROJECTED = Integer.MIN_VALUE;
+    private static final int PROFILED = Integer.MIN_VALUE;
+    private static final int DESCENDING = 1;
+    private static final int PLACES = 2;
+    private static final int WITHIN_ROW = 3;
+    private static final IndexSearch.Kind[] KINDS = IndexSearch.Kind.values();
+    private static final int HEADER_BYTES = 2 * Long.BYTES + 4 * Integer.BYTES;
+
+    public ReadRequest {
+        ranges = List.copyOf(ranges);
+    }
+
+    public ReadRequest(
+            UUID table, int rowsMax, int bytesMax, GracePeriod grace, List<KeyRange> ranges) {
+        this(table, rowsMax, bytesMax, grace, ranges, false, null);
+    }
+
+    public ReadRequest asProfiled() {
+        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, true, unneeded);
+    }
+
+    /// @param columns see [#unneeded]; must not be modified
+    public ReadRequest omitting(@Nullable BitSet columns) {
+        return new ReadRequest(table, rowsMax, bytesMax, grace, ranges, profiled, columns);
+    }
+
+    public ByteBuffer encode() {
+        ByteWriter out = new ByteWriter(128);
+        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        out.writeInt(profiled ? rowsMax | PROFILED : rowsMax);
+        out.writeInt(unneeded == null ? bytesMax : bytesMax | PROJECTED);
+        out.writeInt((int) grace.nowSeconds()).writeInt(grace.graceSeconds());
+        if (unneeded != null) {
+            byte[] bits = unneeded.toByteArray();
+            out.writeVarint(bits.length).writeBytes(bits);
+        }
+        for (KeyRange range : ranges) {
+            IndexSearch search = range.search;
+            out.writeByte(direction(range));
+            out.writeVarint(range.start.length).writeBytes(range.start);
+            out.writeVarint(range.end.length).writeBytes(range.end);
+            if (range.rowBytes > 0) {
+                out.writeInt(range.rowBytes);
+            }
+            if (search != null) {
+                out.writeInt(search.index()).writeByte(search.kind().ordinal());
+                out.writeVarint(search.from().length).writeBytes(search.from());
+                out.writeVarint(search.to().length).writeBytes(search.to());
+            }
+        }
+        return ByteBuffer.wrap(out.array(), 0, out.length());
+    }
+
+    private static int direction(KeyRange range) {
+        if (range.search != null) {
+            return PLACES;
+        }
+        if (range.rowBytes > 0) {
+            return WITHIN_ROW;
+        }
+        return range.reversed ? DESCENDING : 0;
+    }
+
+    /// @throws ReplicaFormatException if this is none
+    public static ReadRequest decode(ByteBuffer payload) {
+        ByteBuffer in = payload.duplicate();
+        if (in.remaining() < HEADER_BYTES) {
+            throw new ReplicaFormatException(
+                    "Read request is too short: %d bytes".formatted(in.remaining()));
+        }
+        UUID table = new UUID(in.getLong(), in.getLong());
+        int rows = in.getInt();
+        int bytesMax = in.getInt();
+        GracePeriod grace = new GracePeriod(Integer.toUnsignedLong(in.getInt()), in.getInt());
+        BitSet unneeded = (bytesMax & PROJECTED) == 0 ? null : BitSet.valueOf(bytes(in));
+        List<KeyRange> ranges = new ArrayList<>();
+        while (in.hasRemaining()) {
+            int direction = in.get();
+            byte[] start = bytes(in);
+            byte[] end = bytes(in);
+            IndexSearch search = direction == PLACES ? search(in) : null;
+            int rowBytes = direction == WITHIN_ROW ? rowBytes(in, start) : 0;
+            ranges.add(new KeyRange(start, end, direction == DESCENDING, search, rowBytes));
+        }
+        return new ReadRequest(
+                table,
+                rows & ~PROFILED,
+                bytesMax & ~PROJECTED,
+                grace,
+                ranges,
+                (rows & PROFILED) != 0,
+                unneeded);
+    }
+
+    private static int rowBytes(ByteBuffer in, byte[] start) {
+        int bytes = in.remaining() < Integer.BYTES ? 0 : in.getInt();
+        if (bytes <= 0 || bytes > start.length - RowKeys.COLUMN_ID_BYTES) {
+            throw new ReplicaFormatException(
+                    "Read request has a start key of %d bytes with an invalid row key length of %d"
+                            .formatted(start.length, bytes));
+        }
+        return bytes;
+    }
+
+    private static IndexSearch search(ByteBuffer in) {
+        if (in.remaining() <= Integer.BYTES) {
+            throw new ReplicaFormatException("Read request is truncated in an index search");
+        }
+        int index = in.getInt();
+        int kind = in.get();
+        if (kind < 0 || kind >= KINDS.length) {
+            throw new ReplicaFormatException(
+                    "Read request has an unknown index search kind: " + kind);
+        }
+        return IndexSearch.of(index, bytes(in), bytes(in), KINDS[kind]);
+    }
+
+    private static byte[] bytes(ByteBuffer in) {
+        int length = 0;
+        int shift = 0;
+        byte b;
+        do {
+            if (!in.hasRemaining() || shift > 21) {
+                throw new ReplicaFormatException("Read request is truncated in a length field");
+            }
+            b = in.get();
+            length |= (b & 0x7f) << shift;
+            shift += 7;
+        } while (b < 0);
+        if (length > in.remaining()) {
+            throw new ReplicaFormatException(
+                    "Read request has a field of %d bytes, but %d bytes remain"
+                            .formatted(length, in.remaining()));
+        }
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
+    }
+}

@@ -1,0 +1,223 @@
+package io.helenus.engine.replication.replica.protocol;
+
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowCursor.Kind;
+import java.util.Arrays;
+import java.util.function.BooleanSupplier;
+
+/// Encodes the output of cursors as a read response (format: see the package). Reused; one thread.
+public final class ReadResponseWriter {
+    static final int END = 0;
+    static final int ROW = 1;
+    static final int COLUMN_DELETION = 2;
+    static final int ELEMENT = 3;
+    static final int BOUNDARY = 4;
+    static final int BEGIN = 5;
+    static final int DELETION = 0x80;
+
+    /// Says that there is more than was written.
+    public static final int CUT_SHORT = -1;
+
+    /// Instead of where a row begins: nothing is before it in the answer.
+    private static final int FIRST = -1;
+
+    private final int answerBytesMax;
+    private final ByteWriter last = new ByteWriter(256); // key of the item before
+    private final ByteWriter row = new ByteWriter(256); // of its row; empty after a boundary
+    private long deletedTo;
+    private int deletionTime;
+
+    /// @param answerBytesMax beyond which an answer is not made longer to finish a row
+    public ReadResponseWriter(int answerBytesMax) {
+        this.answerBytesMax = answerBytesMax;
+    }
+
+    /// Writes a section with all that a cursor has, or as much as the limits allow.
+    ///
+    /// @param reversed direction of the cursor
+    /// @param rowsMax after so many rows the answer is cut short
+    /// @param bytesMax after so many bytes, too
+    /// @param out has the sections before this one
+    /// @return how many rows there were, or [#CUT_SHORT]
+    public int write(
+            RowCursor cursor, boolean reversed, int rowsMax, int bytesMax, ByteWriter out) {
+        return write(cursor, reversed, rowsMax, bytesMax, () -> false, out);
+    }
+
+    /// @param hasReadEnough a further limit: the answer is cut short when this is true
+    public int write(
+            RowCursor cursor,
+            boolean reversed,
+            int rowsMax,
+            int bytesMax,
+            BooleanSupplier hasReadEnough,
+            ByteWriter out) {
+        int lengthAt = out.length();
+        out.writeInt(0);
+        last.clear();
+        row.clear();
+        deletedTo = RowCursor.NO_DELETION;
+        deletionTime = 0;
+        int rows = 0;
+        int rowAt = FIRST;
+        Kind kind = cursor.next();
+        if (cursor.beforeTimestamp() != RowCursor.NO_DELETION) {
+            kind(BEGIN, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
+        }
+        while (kind != Kind.END) {
+            boolean isNewRow = kind != Kind.BOUNDARY && !isInRow(cursor, rowLength(cursor, kind));
+            boolean mayEnd = last.length() > 0 && (isNewRow || kind == Kind.BOUNDARY);
+            if (mayEnd
+                    && ((rows > 0 && rows >= rowsMax)
+                            || out.length() - lengthAt > bytesMax
+                            || hasReadEnough.getAsBoolean())) {
+                break;
+            }
+            if (isNewRow) {
+                rows++;
+                rowAt = lengthAt == 0 && last.length() == 0 ? FIRST : out.length();
+                row.clear();
+                row.writeBytes(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind));
+            } else if (kind == Kind.BOUNDARY) {
+                row.clear();
+            }
+            if (kind != Kind.BOUNDARY
+                    && cursor.keyLength() + cursor.valueLength() > answerBytesMax - out.length()) {
+                if (rowAt != FIRST) {
+                    out.setLength(rowAt);
+                    endItems(cursor, lengthAt, out);
+                    leaveRow(reversed, out);
+                    return CUT_SHORT;
+                }
+                if (!isNewRow && !reversed) {
+                    endItems(cursor, lengthAt, out);
+                    rest(
+                            cursor.keyArray(),
+                            cursor.keyOffset(),
+                            cursor.keyLength(),
+                            row.length(),
+                            out);
+                    return CUT_SHORT;
+                }
+            }
+            write(cursor, kind, out);
+            kind = cursor.next();
+        }
+        boolean isWhole = kind == Kind.END;
+        endItems(cursor, lengthAt, out);
+        if (isWhole) {
+            out.writeInt(0);
+            return rows;
+        }
+        if (reversed) { // before the row or boundary that was last
+            ByteWriter key = row.length() > 0 ? row : last;
+            rest(key.array(), 0, key.length(), 0, out);
+        } else {
+            rest(cursor.keyArray(), cursor.keyOffset(), rowLength(cursor, kind), 0, out);
+        }
+        return CUT_SHORT;
+    }
+
+    private void endItems(RowCursor cursor, int lengthAt, ByteWriter out) {
+        kind(END, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
+        out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
+    }
+
+    /// Leaves all of the row to the next answer, which may be able to hold it: a row that is read in parts may change
+    /// between them.
+    private void leaveRow(boolean reversed, ByteWriter out) {
+        if (reversed) {
+            row.array()[row.length() - 1]++; // behind its elements
+        }
+        rest(row.array(), 0, row.length(), 0, out);
+    }
+
+    /// @param rowBytes see [ReadResponse#restRowBytes]
+    static void rest(byte[] key, int offset, int length, int rowBytes, ByteWriter out) {
+        out.writeInt(length + Integer.BYTES).writeBytes(key, offset, length).writeInt(rowBytes);
+    }
+
+    /// Writes a section that says nothing.
+    ///
+    /// @param rest where the range begins
+    public void skip(byte[] rest, ByteWriter out) {
+        int lengthAt = out.length();
+        out.writeInt(0);
+        kind(END, RowCursor.NO_DELETION, 0, out);
+        out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
+        rest(rest, 0, rest.length, 0, out);
+    }
+
+    /// Bytes of the key up to the end of its row's position.
+    private static int rowLength(RowCursor cursor, Kind kind) {
+        return switch (kind) {
+            case ELEMENT, COLUMN_DELETION ->
+                    cursor.keyLength()
+                            - (int) varint(cursor.valueArray(), cursor.valueOffset() + 1);
+            case ROW, BOUNDARY, END -> cursor.keyLength();
+        };
+    }
+
+    private static long varint(byte[] array, int from) {
+        long value = 0;
+        int shift = 0;
+        int at = from;
+        while (array[at] < 0) {
+            value |= (long) (array[at++] & 0x7f) << shift;
+            shift += 7;
+        }
+        return value | (long) array[at] << shift;
+    }
+
+    private boolean isInRow(RowCursor cursor, int rowLength) {
+        return rowLength == row.length()
+                && Arrays.equals(
+                        row.array(),
+                        0,
+                        rowLength,
+                        cursor.keyArray(),
+                        cursor.keyOffset(),
+                        cursor.keyOffset() + rowLength);
+    }
+
+    private void write(RowCursor cursor, Kind kind, ByteWriter out) {
+        switch (kind) {
+            case ROW -> entry(ROW, cursor, out);
+            case COLUMN_DELETION -> entry(COLUMN_DELETION, cursor, out);
+            case ELEMENT -> entry(ELEMENT, cursor, out);
+            case BOUNDARY -> {
+                kind(BOUNDARY, cursor.afterTimestamp(), cursor.afterDeletionTime(), out);
+                key(cursor.keyArray(), cursor.keyOffset(), cursor.keyLength(), out);
+            }
+            case END -> throw new IllegalArgumentException("END is not a response item");
+        }
+    }
+
+    private void entry(int number, RowCursor cursor, ByteWriter out) {
+        kind(number, cursor.beforeTimestamp(), cursor.beforeDeletionTime(), out);
+        key(cursor.keyArray(), cursor.keyOffset(), cursor.keyLength(), out);
+        out.writeVarint(cursor.valueLength());
+        out.writeBytes(cursor.valueArray(), cursor.valueOffset(), cursor.valueLength());
+    }
+
+    private void kind(int number, long timestamp, int time, ByteWriter out) {
+        if (timestamp == deletedTo
+                && (timestamp == RowCursor.NO_DELETION || time == deletionTime)) {
+            out.writeByte(number);
+            return;
+        }
+        out.writeByte(number | DELETION).writeLong(timestamp).writeInt(time);
+        deletedTo = timestamp;
+        deletionTime = time;
+    }
+
+    private void key(byte[] array, int offset, int length, ByteWriter out) {
+        int end = offset + length;
+        int same = Arrays.mismatch(last.array(), 0, last.length(), array, offset, end);
+        int shared = same < 0 ? length : same;
+        out.writeVarint(shared).writeVarint(length - shared);
+        out.writeBytes(array, offset + shared, length - shared);
+        last.setLength(shared).writeBytes(array, offset + shared, length - shared);
+    }
+}

@@ -1,0 +1,97 @@
+package io.helenus.engine.replication.request;
+
+import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.placement.ClusterEpochs;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.replication.replica.HintSink;
+import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.gossip.Location;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// The dependencies of a coordinator, apart from storage.
+///
+/// @param self this node's internode address, which failure responses name
+/// @param hostId of this node
+/// @param clock the wall clock
+/// @param nanoTime monotonic
+/// @param timer schedules timeouts and retries
+/// @param random for any thread
+/// @param replicas the replica placement of all keyspaces
+/// @param tables by id; null for one that this node does not have
+/// @param epochs the metadata epoch that this node has reached
+/// @param missed stores hints
+/// @param queued runs writes that had to wait for others; it may wait for disks and other
+///     nodes
+/// @param readers runs replica reads that need the disk
+/// @param scheduler divides the node between service levels
+public record CoordinatorEnvironment(
+        InetSocketAddress self,
+        UUID hostId,
+        ClockGuard clock,
+        LongSupplier nanoTime,
+        Timer timer,
+        RandomGenerator random,
+        ClusterReplicas replicas,
+        Function<UUID, @Nullable ReplicatedTable> tables,
+        ClusterEpochs epochs,
+        HintSink missed,
+        RequestTimeouts timeouts,
+        Executor queued,
+        Executor readers,
+        ServiceLevelScheduler scheduler,
+        BackgroundTasks tasks) {
+    /// Microseconds since 1970.
+    public LongSupplier wallMicros() {
+        return clock::micros;
+    }
+
+    public RequestDeadline.Factory deadlines() {
+        return (nanos, error) ->
+                new RequestDeadline(nanoTime.getAsLong() + nanos, nanoTime, timer, error);
+    }
+
+    /// @param timeout the longest wait for one of them
+    public PartitionLocks newLocks(Duration timeout) {
+        return new PartitionLocks(queued, timer, nanoTime, timeout);
+    }
+
+    /// Of a node that has no others.
+    ///
+    /// @param random for any thread
+    /// @param executor runs what may wait for a disk
+    public static CoordinatorEnvironment alone(
+            InetSocketAddress self,
+            UUID hostId,
+            LongSupplier wallMicros,
+            RandomGenerator random,
+            Executor executor) {
+        return new CoordinatorEnvironment(
+                self,
+                hostId,
+                ClockGuard.trusting(wallMicros),
+                () -> 1_000 * wallMicros.getAsLong(),
+                (_, _) -> {}, // nothing times out
+                random,
+                new ClusterReplicas(hostId, new Location("dc1", "rack1"), () -> null),
+                _ -> null,
+                ClusterEpochs.NONE,
+                HintSink.NONE,
+                RequestTimeouts.DEFAULT,
+                executor,
+                executor,
+                ServiceLevelScheduler.withoutLevels(),
+                new BackgroundTasks((_, _) -> {}, () -> 0));
+    }
+}

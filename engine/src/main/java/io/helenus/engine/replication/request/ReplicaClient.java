@@ -1,0 +1,412 @@
+package io.helenus.engine.replication.request;
+
+import io.helenus.engine.cluster.messaging.ForwardedRequest;
+import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.placement.ClusterEpochs;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.replication.replica.HintSink;
+import io.helenus.engine.replication.replica.LocalQueryTask;
+import io.helenus.engine.replication.replica.ReplicaAdmission;
+import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.ReplicaWriter;
+import io.helenus.engine.replication.replica.WriteOrigin;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.StoreHintRequest;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.tracing.Trace;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Sends read and write requests to remote replicas and to the local one. Any thread.
+public final class ReplicaClient {
+    private static final int MICROS = 1_000_000;
+    private static final int MICROS_PER_MILLI = 1_000;
+
+    /// An estimate of the heap that one range of a read takes.
+    private static final long RANGE_BYTES = 160;
+
+    /// A forwarder is slow after this fraction of the timeout. It has to exceed the round trip between data centres.
+    private static final int FORWARDING_DIVISOR = 4;
+
+    private final ReplicaReader ranges;
+    private final ReplicaWriter writes;
+    private final ReplicaAdmission admission;
+    private final ClusterEpochs epochs;
+    private final HintSink missed;
+    private volatile RequestTimeouts timeouts;
+    private final ClientErrors failures;
+    private final LongSupplier wallMicros;
+    private final SpeculativeRetryTimer lateAnswers;
+    private final RandomGenerator random;
+    private final LogLimiter logged;
+    private volatile @Nullable Messenger messenger;
+
+    public ReplicaClient(
+            ReplicaReader ranges,
+            ReplicaWriter writes,
+            ReplicaAdmission admission,
+            ClusterEpochs epochs,
+            HintSink missed,
+            RequestTimeouts timeouts,
+            ClientErrors failures,
+            LongSupplier wallMicros,
+            SpeculativeRetryTimer lateAnswers,
+            RandomGenerator random) {
+        this.ranges = ranges;
+        this.writes = writes;
+        this.admission = admission;
+        this.epochs = epochs;
+        this.missed = missed;
+        this.timeouts = timeouts;
+        this.failures = failures;
+        this.wallMicros = wallMicros;
+        this.lateAnswers = lateAnswers;
+        this.random = random;
+        logged = new LogLimiter(lateAnswers::nanoTime);
+    }
+
+    /// From now on there are others.
+    public void connect(Messenger to) {
+        messenger = to;
+    }
+
+    private Messenger messenger() {
+        Messenger present = messenger;
+        if (present == null) {
+            throw new IllegalStateException("Internode messaging has not started yet");
+        }
+        return present;
+    }
+
+    /// Whether other nodes have still to answer something.
+    public boolean areWaiting() {
+        Messenger present = messenger;
+        return present != null && present.pendingCount() > 0;
+    }
+
+    private void request(
+            Endpoint to,
+            Verb verb,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        request(to, verb, MessagingVersion.OLDEST, payload, timeoutNanos, handler);
+    }
+
+    private void request(
+            Endpoint to,
+            Verb verb,
+            int version,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        Trace trace = Trace.current();
+        if (trace == null) {
+            messenger().request(to, verb, version, payload, timeoutNanos, handler);
+            return;
+        }
+        trace.add("Sending %s to /%s".formatted(verb, to));
+        messenger()
+                .request(
+                        to,
+                        Verb.TRACED,
+                        version,
+                        TracedRequest.question(verb, payload),
+                        timeoutNanos,
+                        new TracedRequest(trace, verb, trace.elapsedNanos(), handler));
+    }
+
+    public ClientErrors failures() {
+        return failures;
+    }
+
+    /// Whether it is time to log again what every request may meet.
+    public boolean mayLog(String subject) {
+        return logged.permits(subject);
+    }
+
+    public long nowSeconds() {
+        return wallMicros.getAsLong() / MICROS;
+    }
+
+    public long nowMillis() {
+        return wallMicros.getAsLong() / MICROS_PER_MILLI;
+    }
+
+    public SpeculativeRetryTimer lateAnswers() {
+        return lateAnswers;
+    }
+
+    public RequestTimeouts timeouts() {
+        return timeouts;
+    }
+
+    /// Applies to the requests that begin from now on.
+    public void setTimeouts(RequestTimeouts changed) {
+        timeouts = changed;
+    }
+
+    public ReplicaAdmission admission() {
+        return admission;
+    }
+
+    /// The metadata epoch of this node.
+    public long epoch() {
+        return epochs.epoch();
+    }
+
+    /// Reads from the local replica, with the same timeout as from another one.
+    public void readHere(ReadRequest question, ReplicaReader.Asker asker) {
+        readHere(question, admission.nanoTime() + timeoutNanos(question), asker);
+    }
+
+    /// @param asker gets a timeout as a [io.helenus.engine.replication.replica.protocol.RequestDroppedException]
+    public void readHere(ReadRequest question, long deadlineNanos, ReplicaReader.Asker asker) {
+        admission.read(
+                new LocalQueryTask(
+                        admission,
+                        deadlineNanos,
+                        RANGE_BYTES * question.ranges().size(),
+                        task -> ranges.ask(question, task),
+                        asker));
+    }
+
+    /// How long replicas may take to answer.
+    public long timeoutNanos(ReadRequest question) {
+        boolean isScan = question.ranges().getFirst().isScan();
+        return (isScan ? timeouts.range() : timeouts.read()).toNanos();
+    }
+
+    /// Whether a replica can serve a profiled read.
+    public boolean canProfile(ReplicaNode node) {
+        return node.isSelf() || messenger().versionOf(node.endpoint()) >= MessagingVersion.V4;
+    }
+
+    /// Whether a replica can serve a projected read.
+    public boolean canProject(ReplicaNode node) {
+        return node.isSelf() || messenger().versionOf(node.endpoint()) >= MessagingVersion.V5;
+    }
+
+    /// Sends a read that is profiled or projected only if the replica [#canProfile] or [#canProject].
+    ///
+    /// @param payload the encoded request
+    public void read(
+            ReplicaNode from,
+            ReadRequest read,
+            ByteBuffer payload,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        int unprojected = read.profiled() ? MessagingVersion.V4 : MessagingVersion.OLDEST;
+        int version = read.unneeded() == null ? unprojected : MessagingVersion.V5;
+        request(from.endpoint(), Verb.READ, version, payload, timeoutNanos, handler);
+    }
+
+    /// Requests changes of a feed, which only a cluster of version 6 can have.
+    public void readChanges(
+            ReplicaNode from, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        request(
+                from.endpoint(),
+                Verb.READ_CHANGES,
+                MessagingVersion.V6,
+                payload,
+                timeoutNanos,
+                handler);
+    }
+
+    /// Asks for the digest of what would be read.
+    public void digest(ReplicaNode from, ByteBuffer payload, ResponseHandler handler) {
+        long nanos = timeouts.range().toNanos();
+        messenger().request(from.endpoint(), Verb.READ_DIGEST, payload, nanos, handler);
+    }
+
+    /// How many bytes of rows replicas may answer at a time that others may lack, and are told at a time: so much that all of
+    /// it is one record of a commit log like that of this node, with whatever a record needs besides.
+    public int repairBytesMax() {
+        return writes.recordBytesMax() / 4;
+    }
+
+    public ReplicaWriter localWrites() {
+        return writes;
+    }
+
+    /// Writes a repair to the local replica, with the same timeout as to another one.
+    ///
+    /// @param payload see [io.helenus.engine.replication.replica.protocol.WritePayload]
+    /// @param callback gets a timeout as a [io.helenus.engine.replication.replica.protocol.RequestDroppedException]
+    public void writeHere(byte[] payload, WriteOrigin origin, WriteCallback callback) {
+        writes.admit(payload, origin, callback);
+    }
+
+    public void write(
+            ReplicaNode to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        request(to.endpoint(), Verb.WRITE, payload, timeoutNanos, handler);
+    }
+
+    /// Sends a write whose origin decides its priority on the replica. An older peer treats it as a client's.
+    public void write(
+            ReplicaNode to,
+            ByteBuffer payload,
+            WriteOrigin origin,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        if (origin == WriteOrigin.CLIENT
+                || messenger().versionOf(to.endpoint()) < MessagingVersion.V4) {
+            write(to, payload, timeoutNanos, handler);
+        } else {
+            ByteBuffer marked = WritePayload.withOrigin(payload, origin.code());
+            request(to.endpoint(), Verb.WRITE, MessagingVersion.V4, marked, timeoutNanos, handler);
+        }
+    }
+
+    /// Sends a write to the replicas of a remote data centre through one of them, the forwarder. The others get it
+    /// directly if the forwarder fails, or if they have not responded after a quarter of the timeout.
+    ///
+    /// @param to is put in another order
+    public void write(
+            List<ReplicaNode> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        if (to.size() == 1) {
+            write(to.getFirst(), payload, timeoutNanos, handler);
+            return;
+        }
+        long now = lateAnswers.nanoTime();
+        Collections.swap(to, 0, chooseForwarder(to, now));
+        ReplicaNode forwarder = to.getFirst();
+        List<Endpoint> endpoints = new ArrayList<>(to.size());
+        for (int i = 0; i < to.size(); i++) {
+            endpoints.add(to.get(i).endpoint());
+        }
+        ForwardedRequest request = forward(endpoints, payload, timeoutNanos, handler);
+        SpeculativeRetryTimer.Question bypass =
+                () -> {
+                    if (request.isForwarderSilent()) {
+                        forwarder.wasSlowToForward(lateAnswers.nanoTime());
+                    }
+                    request.sendDirectly();
+                };
+        var _ = lateAnswers.watch(bypass, now, timeoutNanos / FORWARDING_DIVISOR);
+    }
+
+    /// The index of a random replica, if possible of one that has not been slow lately.
+    private int chooseForwarder(List<ReplicaNode> replicas, long nowNanos) {
+        int drawn = random.nextInt(replicas.size());
+        for (int i = 0; i < replicas.size(); i++) {
+            int index = (drawn + i) % replicas.size();
+            if (!replicas.get(index).isSlowToForward(nowNanos)) {
+                return index;
+            }
+        }
+        return drawn;
+    }
+
+    private ForwardedRequest forward(
+            List<Endpoint> to, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        Trace trace = Trace.current();
+        if (trace == null) {
+            return messenger().requestByWayOfFirst(to, Verb.WRITE, payload, timeoutNanos, handler);
+        }
+        trace.add(
+                "Sending WRITE to /%s through a forwarding replica in its data centre"
+                        .formatted(to));
+        return messenger()
+                .requestByWayOfFirst(
+                        to,
+                        Verb.TRACED,
+                        TracedRequest.question(Verb.WRITE, payload),
+                        timeoutNanos,
+                        new TracedRequest(trace, Verb.WRITE, trace.elapsedNanos(), handler));
+    }
+
+    /// Has a replica add to counters.
+    public void add(ReplicaNode leader, ByteWriter payload, ResponseHandler handler) {
+        request(
+                leader.endpoint(),
+                Verb.COUNTER,
+                ByteBuffer.wrap(payload.array(), 0, payload.length()),
+                timeouts.counterWrite().toNanos(),
+                handler);
+    }
+
+    /// Has a replica assign the dot of a write to a table with siblings.
+    public void leadSibling(ReplicaNode leader, ByteWriter payload, ResponseHandler handler) {
+        request(
+                leader.endpoint(),
+                Verb.SIBLING_LEAD,
+                MessagingVersion.V6,
+                ByteBuffer.wrap(payload.array(), 0, payload.length()),
+                timeouts.write().toNanos(),
+                handler);
+    }
+
+    /// Asks for a promise or a vote.
+    ///
+    /// @param payload see [io.helenus.engine.replication.paxos.PaxosMessage]
+    public void askOfBallot(
+            ReplicaNode node, ByteBuffer payload, long timeoutNanos, ResponseHandler handler) {
+        request(node.endpoint(), Verb.PAXOS, payload, timeoutNanos, handler);
+    }
+
+    /// Has a node keep a logged batch, or forget it.
+    ///
+    /// @param message see [io.helenus.engine.replication.batchlog.BatchlogEntry]
+    public void log(ReplicaNode keeper, ByteBuffer message, ResponseHandler handler) {
+        long nanos = timeouts.write().toNanos();
+        request(keeper.endpoint(), Verb.BATCH_LOG, message, nanos, handler);
+    }
+
+    /// Has a node keep a write for a replica that is down.
+    ///
+    /// @param keeper perhaps this node
+    /// @param begunMillis when the write began
+    public void keepAt(
+            ReplicaNode keeper,
+            ReplicaNode replica,
+            byte[] payload,
+            long begunMillis,
+            int graceSeconds,
+            long timeoutNanos,
+            ResponseHandler handler) {
+        byte[] question =
+                StoreHintRequest.encode(
+                        replica.member().hostId(), begunMillis, graceSeconds, payload);
+        request(keeper.endpoint(), Verb.KEEP, ByteBuffer.wrap(question), timeoutNanos, handler);
+    }
+
+    public void truncate(ReplicaNode on, ByteBuffer table, ResponseHandler handler) {
+        long nanos = timeouts.truncate().toNanos();
+        request(on.endpoint(), Verb.TRUNCATE, table, nanos, handler);
+    }
+
+    /// Has writes that were kept for replicas survive a loss of power.
+    ///
+    /// @param sinceNanos before the first of them was stored
+    public CompletionStage<Boolean> forceKept(long sinceNanos) {
+        return missed.force(sinceNanos);
+    }
+
+    /// Keeps a write for a replica that did not take it.
+    ///
+    /// @param begunMillis when the write began
+    /// @param kept told if this returns true
+    public boolean keep(
+            ReplicaNode node,
+            byte[] payload,
+            long begunMillis,
+            int graceSeconds,
+            HintSink.@Nullable Kept kept) {
+        return missed.keep(node.member().hostId(), payload, begunMillis, graceSeconds, kept);
+    }
+}

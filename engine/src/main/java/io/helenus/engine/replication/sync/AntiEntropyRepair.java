@@ -1,0 +1,163 @@
+package io.helenus.engine.replication.sync;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.throttle.Throttle;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Compares all token ranges page by page, and writes to each natural or pending replica the data that it is missing: after
+/// a replication change, and in a cluster created by a release without replication. Blocks; any number of virtual threads
+/// may call it.
+public final class AntiEntropyRepair {
+    private static final Logger LOG = LoggerFactory.getLogger(AntiEntropyRepair.class);
+
+    /// What was done.
+    ///
+    /// @param bytes that nodes have sent
+    /// @param partitions that a node lacked something of; one that comes in several pages counts as often
+    public record Report(int tables, long bytes, long partitions) {}
+
+    private final ClusterMetadata cluster;
+    private final ReplicaSync sync;
+    private final Throttle throttle;
+    private final Map<String, String> relocationErrors =
+            new ConcurrentSkipListMap<>(); // by keyspace
+
+    public AntiEntropyRepair(ClusterMetadata cluster, ReplicaSync sync, Throttle throttle) {
+        this.cluster = cluster;
+        this.sync = sync;
+        this.throttle = throttle;
+    }
+
+    /// Runs anti-entropy repair. The repaired rows are durable when this returns.
+    ///
+    /// @param tables of keyspaces that are replicated
+    /// @throws ReplicaSyncException if a node is down, fails or has a corrupt SSTable; rows repaired before stay
+    public Report run(ClusterState state, Collection<TableSchema> tables)
+            throws ReplicaSyncException {
+        Map<TableSchema, List<RepairPlan.Part>> plans = new LinkedHashMap<>();
+        boolean hasViews = false;
+        for (TableSchema table : tables) {
+            KeyspaceSchema keyspace = state.schema().keyspace(table.keyspace());
+            List<RepairPlan.Part> parts =
+                    keyspace == null ? List.of() : RepairPlan.of(state, keyspace);
+            if (keyspace != null && !parts.isEmpty()) {
+                plans.put(table, parts);
+                hasViews |= !keyspace.viewsOf(table).isEmpty();
+            }
+        }
+        SyncSession session = begin(plans.values().stream().flatMap(List::stream).toList());
+        Progress all = new Progress();
+        for (Map.Entry<TableSchema, List<RepairPlan.Part>> plan : plans.entrySet()) {
+            repair(plan.getKey(), plan.getValue(), RepairPlan.Part::forRepair, all);
+        }
+        finish(session, hasViews, all);
+        return new Report(plans.size(), all.bytes, all.partitions);
+    }
+
+    /// Streams a keyspace whose replication has changed. Replicas that stay are brought up to date as well, Paxos state
+    /// included: under a lower replication factor their quorums no longer overlap the old ones.
+    public void relocate(ClusterState state, KeyspaceSchema keyspace) throws ReplicaSyncException {
+        try {
+            stream(state, keyspace);
+            relocationErrors.remove(keyspace.name());
+        } catch (ReplicaSyncException e) {
+            relocationErrors.put(keyspace.name(), String.valueOf(e.getMessage()));
+            throw e;
+        }
+    }
+
+    /// Why this node's last attempt to stream a keyspace after `ALTER KEYSPACE` failed; null if none did.
+    public @Nullable String relocationError() {
+        relocationErrors.keySet().retainAll(cluster.state().relocations().keySet());
+        return relocationErrors.entrySet().stream()
+                .map(each -> "keyspace %s: %s".formatted(each.getKey(), each.getValue()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void stream(ClusterState state, KeyspaceSchema keyspace) throws ReplicaSyncException {
+        List<RepairPlan.Part> parts = RepairPlan.of(state, keyspace);
+        Collection<TableSchema> tables = keyspace.storedTables();
+        if (parts.isEmpty() || tables.isEmpty()) {
+            return;
+        }
+        SyncSession session = begin(parts);
+        Progress all = new Progress();
+        List<UUID> ids = tables.stream().map(TableSchema::id).toList();
+        for (RepairPlan.Part part : parts) {
+            sync.copyPaxosState(ids, part.ranges(), part.forRelocation(), part.gaining(), all);
+        }
+        for (TableSchema table : tables) {
+            repair(table, parts, RepairPlan.Part::forRelocation, all);
+        }
+        finish(session, tables.stream().anyMatch(TableSchema::isView), all);
+    }
+
+    private SyncSession begin(List<RepairPlan.Part> parts) throws ReplicaSyncException {
+        Set<UUID> targets = new LinkedHashSet<>();
+        parts.forEach(part -> targets.addAll(part.lacking()));
+        return sync.begin(targets);
+    }
+
+    private static void finish(SyncSession session, boolean hasViews, Progress progress)
+            throws ReplicaSyncException {
+        session.makeDurable();
+        if (hasViews && progress.partitions > 0) {
+            session.makeViewUpdatesDurable();
+        }
+    }
+
+    private void repair(
+            TableSchema table,
+            List<RepairPlan.Part> parts,
+            Function<RepairPlan.Part, ReplicaSync.Nodes> nodes,
+            Progress all)
+            throws ReplicaSyncException {
+        Progress one = new Progress();
+        try {
+            for (RepairPlan.Part part : parts) {
+                sync.copyRows(table.id(), part.ranges(), nodes.apply(part), one);
+            }
+        } catch (ReplicaSyncException e) {
+            if (cluster.state().schema().table(table.id()) == null) {
+                return; // it was dropped meanwhile
+            }
+            LOG.warn("Repair of table {} failed: {}", table, e.getMessage());
+            throw e.in(table);
+        }
+        LOG.info(
+                "Repair of table {} is complete: {} partitions were out of sync, {} bytes transferred",
+                table,
+                one.partitions,
+                one.bytes);
+        all.bytes += one.bytes;
+        all.partitions += one.partitions;
+    }
+
+    /// Of one thread.
+    private final class Progress implements ReplicaSync.Pace {
+        private long bytes;
+        private long partitions;
+
+        @Override
+        public void passed(long more, int mutations) {
+            bytes += more;
+            partitions += mutations;
+            throttle.passed(more);
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package io.helenus.engine.replication.sync;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
+import io.helenus.engine.cluster.messaging.Messenger;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.messaging.Verb;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.replica.ReplicaServer;
+import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.gossip.Endpoint;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// Makes nodes fsync everything they have acknowledged so far: the commit log, tables with `durable_writes = false`,
+/// and hints. Any thread; nothing blocks.
+///
+/// `SYNC`, from internode version 3 on:
+///
+/// | part     | fields                                                                             |
+/// |----------|------------------------------------------------------------------------------------|
+/// | request  | u8: 1 to fsync, 0 to return the incarnation only                                   |
+/// | response | i64 incarnation: a random number, other than 0, that changes with every restart    |
+///
+/// A node that speaks version 2 is skipped. Send it writes with the fsync flag of [io.helenus.engine.replication.replica.protocol.WritePayload] instead.
+public final class DurabilityBarrier {
+    private static final long UNSUPPORTED = 0;
+
+    /// What a node has responded.
+    ///
+    /// @param failure null if it has succeeded
+    record Result(long incarnation, @Nullable ReplicaSyncException failure) {}
+
+    private final StorageEngine storage;
+    private final CoordinatorEnvironment environment;
+    private final long incarnation;
+    private volatile @Nullable Messenger messenger;
+
+    public DurabilityBarrier(StorageEngine storage, CoordinatorEnvironment environment) {
+        this.storage = storage;
+        this.environment = environment;
+        incarnation = environment.random().nextLong() | 1;
+    }
+
+    public void connect(Messenger messages) {
+        messages.register(Verb.SYNC, (from, request) -> serve(messages, from, request));
+        messenger = messages;
+    }
+
+    boolean isSupportedBy(ReplicaNode node) {
+        Messenger messages = messenger;
+        return node.isSelf()
+                || messages != null && messages.versionOf(node.endpoint()) >= MessagingVersion.V3;
+    }
+
+    /// Makes the nodes fsync. The stage never fails; it has a result for each node.
+    CompletionStage<Map<ReplicaNode, Result>> sync(List<ReplicaNode> nodes) {
+        return request(nodes, true);
+    }
+
+    /// The same without the fsync.
+    CompletionStage<Map<ReplicaNode, Result>> incarnations(List<ReplicaNode> nodes) {
+        return request(nodes, false);
+    }
+
+    /// Waits until the writes in flight are acknowledged or hinted, then makes this node and all live ones fsync.
+    ///
+    /// @return the failures
+    CompletionStage<List<ReplicaSyncException>> syncClusterAfterWrites() {
+        CompletableFuture<Void> timedOut = new CompletableFuture<>();
+        environment
+                .timer()
+                .after(environment.timeouts().write().toNanos(), () -> timedOut.complete(null));
+        return timedOut.thenCompose(_ -> syncCluster());
+    }
+
+    /// Makes this node and all live ones fsync.
+    ///
+    /// @return the failures
+    public CompletionStage<List<ReplicaSyncException>> syncCluster() {
+        List<ReplicaNode> nodes = new ArrayList<>(environment.replicas().others());
+        nodes.removeIf(node -> !node.isUp());
+        ReplicaNode self = environment.replicas().node(environment.hostId());
+        if (self != null) {
+            nodes.add(self);
+        }
+        return sync(nodes)
+                .thenApply(results ->
+                        results.values().stream()
+                                .map(Result::failure)
+                                .filter(Objects::nonNull)
+                                .toList());
+    }
+
+    private CompletionStage<Map<ReplicaNode, Result>> request(
+            List<ReplicaNode> nodes, boolean isSync) {
+        CompletionStage<Map<ReplicaNode, Result>> all =
+                CompletableFuture.completedStage(new LinkedHashMap<>());
+        for (ReplicaNode node : nodes) {
+            CompletableFuture<Result> one = new CompletableFuture<>();
+            request(node, isSync, one::complete);
+            all =
+                    all.thenCombine(
+                            one,
+                            (results, result) -> {
+                                results.put(node, result);
+                                return results;
+                            });
+        }
+        return all;
+    }
+
+    private void request(ReplicaNode node, boolean isSync, Consumer<Result> end) {
+        Messenger messages = messenger;
+        if (node.isSelf()) {
+            serve(
+                    isSync,
+                    error ->
+                            end.accept(
+                                    error == null
+                                            ? new Result(incarnation, null)
+                                            : failed(node, Reason.REJECTED, error)));
+        } else if (messages == null || !isSupportedBy(node)) {
+            end.accept(new Result(UNSUPPORTED, null));
+        } else {
+            messages.request(
+                    node.endpoint(),
+                    Verb.SYNC,
+                    MessagingVersion.V3,
+                    ByteBuffer.allocate(1).put(0, (byte) (isSync ? 1 : 0)),
+                    // Like a truncation, it may have to wait for a flush.
+                    (isSync ? environment.timeouts().truncate() : environment.timeouts().range())
+                            .toNanos(),
+                    new Response(node, end));
+        }
+    }
+
+    private static Result failed(ReplicaNode node, Reason reason, String text) {
+        return new Result(
+                UNSUPPORTED,
+                new ReplicaSyncException(reason, "%s did not fsync: %s".formatted(node, text)));
+    }
+
+    private record Response(ReplicaNode node, Consumer<Result> end) implements ResponseHandler {
+        @Override
+        public void onResponse(Endpoint from, Message response) {
+            ByteBuffer payload = response.payload();
+            end.accept(
+                    payload.remaining() == Long.BYTES
+                            ? new Result(payload.getLong(), null)
+                            : failed(node, Reason.REJECTED, "its response is malformed"));
+        }
+
+        @Override
+        public void onFailure(Endpoint from, RequestFailure failure) {
+            boolean isRejected = ReplicaFailedException.of(failure) != null;
+            end.accept(
+                    failed(
+                            node,
+                            isRejected ? Reason.REJECTED : Reason.UNREACHABLE,
+                            failure.text()));
+        }
+    }
+
+    private void serve(Messenger messages, Endpoint from, Message request) {
+        ByteBuffer payload = request.payload();
+        if (payload.remaining() != 1) {
+            messages.fail(
+                    from,
+                    request,
+                    ReplicaServer.FAILED,
+                    "A SYNC request has %d bytes, must have 1".formatted(payload.remaining()));
+            return;
+        }
+        serve(
+                payload.get() != 0,
+                error -> {
+                    if (error == null) {
+                        ByteBuffer response = ByteBuffer.allocate(Long.BYTES);
+                        messages.respond(from, request, response.putLong(0, incarnation));
+                    } else {
+                        messages.fail(from, request, ReplicaServer.FAILED, error);
+                    }
+                });
+    }
+
+    /// @param end receives the error, or null
+    private void serve(boolean isSync, Consumer<@Nullable String> end) {
+        if (!isSync) {
+            end.accept(null);
+            return;
+        }
+        Callbacks.whenComplete(
+                CompletableFuture.completedStage(null)
+                        .thenComposeAsync(_ -> storage.sync(), environment.queued()) // takes locks
+                        .thenCompose(_ ->
+                                environment.missed().force(environment.nanoTime().getAsLong())),
+                (areHintsSynced, failure) -> {
+                    if (failure != null) {
+                        end.accept(text(failure));
+                    } else {
+                        end.accept(areHintsSynced ? null : "hints cannot be written");
+                    }
+                });
+    }
+
+    private static String text(Throwable failure) {
+        Throwable cause = Callbacks.cause(failure);
+        return String.valueOf(cause);
+    }
+}

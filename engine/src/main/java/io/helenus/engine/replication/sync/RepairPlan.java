@@ -1,0 +1,78 @@
+package io.helenus.engine.replication.sync;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.gossip.ring.Member;
+import io.helenus.gossip.ring.Placement;
+import io.helenus.gossip.ring.Replicas;
+import io.helenus.gossip.ring.TokenRange;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+
+/// The token ranges of a keyspace to repair, and the replicas of each. Immutable.
+public final class RepairPlan {
+    /// Ranges with the same nodes.
+    ///
+    /// @param known host ids of those whose rows count
+    /// @param lacking of those that are given what they lack
+    /// @param gaining of these, those that are about to have the ranges
+    public record Part(
+            List<TokenRange> ranges, Set<UUID> known, Set<UUID> lacking, Set<UUID> gaining) {
+        /// A repair cannot vouch for a replica that it cannot read, so corruption fails it.
+        ReplicaSync.Nodes forRepair() {
+            return new ReplicaSync.Nodes(known, lacking, Set.of());
+        }
+
+        /// A relocation goes on as long as one of the old replicas can read the rows.
+        ReplicaSync.Nodes forRelocation() {
+            Set<UUID> old = new LinkedHashSet<>(known);
+            old.removeAll(gaining);
+            return new ReplicaSync.Nodes(known, lacking, old);
+        }
+    }
+
+    private record Nodes(Set<UUID> all, Set<UUID> gaining) {}
+
+    private RepairPlan() {}
+
+    public static List<Part> of(ClusterState state, KeyspaceSchema keyspace) {
+        ReplicationParams others = state.alsoWrittenBy(keyspace);
+        Placement placement =
+                Placement.of(state.ring(), state.ringChanges(), state.readBy(keyspace).onRing());
+        Placement more =
+                others == null
+                        ? placement
+                        : Placement.of(state.ring(), state.ringChanges(), others.onRing());
+        Map<Nodes, List<TokenRange>> byNodes = new LinkedHashMap<>();
+        for (int i = 0; i < placement.rangeCount(); i++) {
+            Replicas natural = placement.naturalOfRange(i);
+            TokenRange range = placement.range(i);
+            Set<UUID> nodes = new LinkedHashSet<>();
+            addAll(nodes, placement.writes(range.right()));
+            addAll(nodes, more.writes(range.right()));
+            Set<UUID> gaining = new LinkedHashSet<>(nodes);
+            natural.forEach(member -> gaining.remove(member.hostId()));
+            byNodes.computeIfAbsent(new Nodes(nodes, gaining), _ -> new ArrayList<>()).add(range);
+        }
+        List<Part> parts = new ArrayList<>();
+        byNodes.forEach((nodes, ranges) -> {
+            Set<UUID> known = state.hasRowsPlaced() ? nodes.all() : state.nodes().keySet();
+            if (known.size() > 1) {
+                parts.add(new Part(ranges, known, nodes.all(), nodes.gaining()));
+            }
+        });
+        return parts;
+    }
+
+    private static void addAll(Set<UUID> nodes, Replicas replicas) {
+        for (Member member : replicas) {
+            nodes.add(member.hostId());
+        }
+    }
+}

@@ -1,0 +1,306 @@
+package io.helenus.engine.replication.sync;
+
+import io.helenus.engine.cluster.placement.ClusterReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.replication.paxos.PaxosStateRow;
+import io.helenus.engine.replication.read.RepairRound;
+import io.helenus.engine.replication.read.ReplicaDiff;
+import io.helenus.engine.replication.replica.WriteOrigin;
+import io.helenus.engine.replication.replica.protocol.GracePeriod;
+import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.request.BlockingWaiter;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.gossip.ring.TokenRange;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Copies the rows of token ranges to the nodes that lack them, for streaming and repair. Deletions and timestamps are
+/// preserved, so it is idempotent and may run alongside writes. It compares one page at a time, by digest as long as the
+/// nodes agree. Blocks, so it is for virtual threads.
+public final class ReplicaSync {
+    /// Called after each page. It may block to throttle the transfer, or throw to abort it.
+    @FunctionalInterface
+    public interface Pace {
+        /// @param bytes that nodes have returned
+        /// @param mutations of one partition each that a node lacked
+        void passed(long bytes, int mutations);
+    }
+
+    /// The nodes that take part, by host id.
+    ///
+    /// @param sources whose rows are copied
+    /// @param targets that receive what they lack; their own rows are copied to the other targets, too
+    /// @param fallback replicas that own the ranges, read wherever a node has a corrupt SSTable; if this is empty,
+    ///     corruption fails the sync
+    public record Nodes(Set<UUID> sources, Set<UUID> targets, Set<UUID> fallback) {
+        /// Only topology changes have fallback replicas.
+        WriteOrigin origin() {
+            return fallback.isEmpty() ? WriteOrigin.REPAIR : WriteOrigin.STREAM;
+        }
+    }
+
+    /// Reduces what a target receives.
+    @FunctionalInterface
+    interface Filter {
+        /// @return null if nothing is left of the mutation
+        @Nullable ByteWriter apply(ReplicaNode target, ByteWriter mutation);
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaSync.class);
+    private static final int ROWS_MAX = 1 << 16;
+    private static final int BYTES_MAX = 1 << 20;
+
+    private final ReplicaClient calls;
+    private final ClusterReplicas replicas;
+    private final StorageEngine storage;
+    private final DurabilityBarrier barrier;
+    private final ChangeOrder changeOrder;
+
+    public ReplicaSync(
+            ReplicaClient calls,
+            ClusterReplicas replicas,
+            StorageEngine storage,
+            DurabilityBarrier barrier,
+            ChangeOrder changeOrder) {
+        this.calls = calls;
+        this.replicas = replicas;
+        this.storage = storage;
+        this.barrier = barrier;
+        this.changeOrder = changeOrder;
+    }
+
+    /// Starts a transfer whose result is to survive a power loss.
+    ///
+    /// @param targets host ids of all nodes that may receive rows
+    public SyncSession begin(Collection<UUID> targets) throws ReplicaSyncException {
+        return new SyncSession(barrier, live(targets));
+    }
+
+    /// Copies the rows of a table. They are durable only after [SyncSession#makeDurable].
+    ///
+    /// @throws ReplicaSyncException if a node fails; rows that were copied before stay
+    public void copyRows(UUID table, List<TokenRange> ranges, Nodes nodes, Pace pace)
+            throws ReplicaSyncException {
+        copy(table, ranges, nodes, (_, mutation) -> mutation, pace);
+    }
+
+    /// Begins to make key ranges equal on some replicas, without comparing digests first.
+    ///
+    /// @param ranges ascending
+    public RowExchange exchange(UUID table, List<ReplicaNode> nodes, List<KeyRange> ranges) {
+        return new RowExchange(this, calls, storage, table, nodes, ranges);
+    }
+
+    /// See [SyncSession#makeViewUpdatesDurable].
+    public void makeViewUpdatesDurable() {
+        SyncSession.makeViewUpdatesDurable(barrier);
+    }
+
+    /// Copies the Paxos state of a keyspace. Call this before [#copyRows], so that the rows include every commit that
+    /// the copied state refers to.
+    ///
+    /// @param tables ids of the keyspace's tables
+    /// @param pending the targets that do not serve reads of these ranges yet
+    public void copyPaxosState(
+            Collection<UUID> tables,
+            List<TokenRange> ranges,
+            Nodes nodes,
+            Set<UUID> pending,
+            Pace pace)
+            throws ReplicaSyncException {
+        copy(PaxosStateRow.table(), ranges, nodes, new PaxosStateFilter(tables, pending), pace);
+    }
+
+    /// Copies the change feed clocks and holds of some nodes to this one, durably. Call this before [#copyRows], so that
+    /// the rows include the changes of every hold that was released before.
+    public void copyFeedState(Set<UUID> sources) throws ReplicaSyncException {
+        for (ReplicaNode source : live(sources)) {
+            Throwable failure = BlockingWaiter.failureOf(changeOrder.inherit(source));
+            if (failure != null) {
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE,
+                        "The change feed state of %s was not copied: %s"
+                                .formatted(source, Callbacks.cause(failure).getMessage()));
+            }
+        }
+    }
+
+    private void copy(UUID table, List<TokenRange> ranges, Nodes nodes, Filter filter, Pace pace)
+            throws ReplicaSyncException {
+        List<ReplicaNode> targets = live(nodes.targets());
+        Set<ReplicaNode> usual = new LinkedHashSet<>(targets);
+        usual.addAll(live(nodes.sources()));
+        SyncRanges left = new SyncRanges(ranges);
+        int bytesMax = Math.min(BYTES_MAX, calls.repairBytesMax());
+        Map<ReplicaNode, String> corrupt = new LinkedHashMap<>(); // in the next page
+        boolean isDigest = usual.size() > 1;
+        while (!left.isEmpty()) {
+            requireSameAddresses(usual);
+            ReadRequest question =
+                    new ReadRequest(
+                            table, ROWS_MAX, bytesMax, GracePeriod.ENDLESS, left.nextPage());
+            SyncPage page =
+                    new SyncPage(
+                            calls, storage, question, readable(usual, nodes, corrupt), isDigest);
+            SyncPage.Failure failure = page.read();
+            if (failure != null) {
+                if (!failure.isCorruption() || nodes.fallback().isEmpty()) {
+                    throw failure.toException();
+                }
+                // The node may hold the only copy of a write, so as little as possible is skipped.
+                if (!left.narrow()) {
+                    corrupt.put(failure.node(), failure.text());
+                    isDigest = false;
+                }
+                continue;
+            }
+            targets.stream().filter(corrupt::containsKey).forEach(page::assumeEmpty);
+            int written =
+                    isDigest ? 0 : write(table, missing(page, targets, filter), nodes.origin());
+            if (!isDigest || page.isSame()) {
+                left.advance(page.result());
+                if (corrupt.isEmpty()) {
+                    left.widen();
+                }
+                corrupt.forEach((node, text) -> logSkipped(table, node, text));
+                corrupt.clear();
+            }
+            isDigest = page.isSame();
+            pace.passed(page.bytes(), written);
+        }
+    }
+
+    /// A node can restart elsewhere between two pages, and another node can take its address.
+    private void requireSameAddresses(Set<ReplicaNode> nodes) throws ReplicaSyncException {
+        for (ReplicaNode node : nodes) {
+            ReplicaNode now = replicas.node(node.member().hostId());
+            if (!node.isSelf() && (now == null || !now.endpoint().equals(node.endpoint()))) {
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE, "%s is no longer at that address".formatted(node));
+            }
+        }
+    }
+
+    /// The nodes from which the next page is read.
+    private List<ReplicaNode> readable(
+            Set<ReplicaNode> usual, Nodes nodes, Map<ReplicaNode, String> corrupt)
+            throws ReplicaSyncException {
+        Set<ReplicaNode> readable = new LinkedHashSet<>(usual);
+        Set<UUID> sound = new LinkedHashSet<>(nodes.fallback());
+        corrupt.keySet().forEach(node -> sound.remove(node.member().hostId()));
+        if (sound.size() < nodes.fallback().size()) {
+            if (sound.isEmpty()) {
+                throw noSoundReplica(corrupt);
+            }
+            readable.addAll(live(sound));
+        }
+        readable.removeAll(corrupt.keySet());
+        return List.copyOf(readable);
+    }
+
+    private static ReplicaSyncException noSoundReplica(Map<ReplicaNode, String> corrupt) {
+        return new ReplicaSyncException(
+                Reason.NO_SOUND_REPLICA,
+                "No replica has a sound copy of some rows: %s. Restore the SSTable from a backup, or scrub or discard it on that node"
+                        .formatted(
+                                corrupt.entrySet().stream()
+                                        .map(each ->
+                                                each.getKey().endpoint() + " " + each.getValue())
+                                        .collect(Collectors.joining("; "))));
+    }
+
+    private void logSkipped(UUID table, ReplicaNode node, String text) {
+        if (calls.mayLog("corrupt " + node + " " + table)) {
+            LOG.warn(
+                    "{} has a corrupt SSTable ({}); the affected rows are streamed from the other replicas. Scrub or discard the file there, then run repair",
+                    node,
+                    text);
+        }
+    }
+
+    /// @throws ReplicaSyncException if one of the nodes is down
+    public List<ReplicaNode> live(Collection<UUID> hostIds) throws ReplicaSyncException {
+        List<ReplicaNode> nodes = new ArrayList<>();
+        for (UUID hostId : hostIds) {
+            ReplicaNode node = replicas.node(hostId);
+            if (node == null) {
+                throw new ReplicaSyncException(
+                        Reason.UNREACHABLE, "The cluster has no node " + hostId);
+            }
+            if (!node.isUp()) {
+                throw new ReplicaSyncException(Reason.UNREACHABLE, "%s is down".formatted(node));
+            }
+            nodes.add(node);
+        }
+        return nodes;
+    }
+
+    private static List<ReplicaDiff.Missing> missing(
+            SyncPage page, List<ReplicaNode> targets, Filter filter) {
+        List<ReplicaDiff.Missing> missing = new ArrayList<>();
+        for (ReplicaDiff.Missing each :
+                new ReplicaDiff(page.incarnation()).compare(page.result())) {
+            ByteWriter mutation =
+                    targets.contains(each.replica())
+                            ? filter.apply(each.replica(), each.mutation())
+                            : null;
+            if (mutation != null) {
+                missing.add(new ReplicaDiff.Missing(each.replica(), mutation));
+            }
+        }
+        return missing;
+    }
+
+    private int write(UUID table, List<ReplicaDiff.Missing> missing, WriteOrigin origin)
+            throws ReplicaSyncException {
+        return write(table, missing, origin, 0);
+    }
+
+    /// @param ageMicros see [RepairRound#late]
+    /// @return the number of mutations
+    int write(UUID table, List<ReplicaDiff.Missing> missing, WriteOrigin origin, long ageMicros)
+            throws ReplicaSyncException {
+        BlockingWaiter wakeup = new BlockingWaiter();
+        RepairRound round =
+                new RepairRound(
+                        calls,
+                        table,
+                        missing,
+                        origin,
+                        node -> !barrier.isSupportedBy(node),
+                        wakeup);
+        round.late(ageMicros);
+        while (!round.hasFailed() && round.beginStep()) {
+            wakeup.await(round::isOver);
+        }
+        if (round.hasFailed()) {
+            List<RepairRound.Failure> failures = round.failures();
+            throw new ReplicaSyncException(
+                    failures.stream().anyMatch(RepairRound.Failure::isRefusal)
+                            ? Reason.REJECTED
+                            : Reason.UNREACHABLE,
+                    failures.stream()
+                            .map(each ->
+                                    "%s failed to write missing rows: %s"
+                                            .formatted(each.replica(), each.reason()))
+                            .collect(Collectors.joining("; ")));
+        }
+        return missing.size();
+    }
+}

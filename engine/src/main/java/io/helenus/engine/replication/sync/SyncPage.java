@@ -1,0 +1,202 @@
+package io.helenus.engine.replication.sync;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.replication.read.ReadRound;
+import io.helenus.engine.replication.replica.ReplicaReader;
+import io.helenus.engine.replication.replica.ReplicaServer;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.replica.protocol.ReadResponse;
+import io.helenus.engine.replication.replica.protocol.ReadResponseDigest;
+import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import io.helenus.engine.replication.request.BlockingWaiter;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads one page of a [ReplicaSync], or its digest, from several nodes. One thread starts it and waits; responses
+/// arrive on any thread.
+final class SyncPage implements ResponseHandler {
+    /// Why a node did not return the page.
+    record Failure(ReplicaNode node, Reason reason, String text) {
+        /// The response has no error code for corruption, so it is recognised by its text.
+        boolean isCorruption() {
+            return reason == Reason.REJECTED && CorruptSSTableException.isReportedBy(text);
+        }
+
+        ReplicaSyncException toException() {
+            return new ReplicaSyncException(
+                    reason, "Reading from %s failed: %s".formatted(node.endpoint(), text));
+        }
+    }
+
+    private final ReplicaClient calls;
+    private final StorageEngine storage;
+    private final ReadRequest question;
+    private final List<ReplicaNode> nodes;
+    private final boolean isDigest;
+    private final long incarnation;
+    private final BlockingWaiter wakeup = new BlockingWaiter();
+    private final List<ReadResponse> answers = new ArrayList<>(); // guarded by this, as the rest
+    private final List<ReplicaNode> answered = new ArrayList<>();
+    private long bytes;
+    private byte @Nullable [] first;
+    private int firstLength;
+    private boolean isSame = true;
+    private @Nullable Failure failure;
+
+    SyncPage(
+            ReplicaClient calls,
+            StorageEngine storage,
+            ReadRequest question,
+            List<ReplicaNode> nodes,
+            boolean isDigest) {
+        this.calls = calls;
+        this.storage = storage;
+        this.question = question;
+        this.nodes = nodes;
+        this.isDigest = isDigest;
+        TableStore table = storage.table(question.table());
+        incarnation = table == null ? 0 : table.incarnation();
+    }
+
+    /// The table's incarnation before the page was read.
+    long incarnation() {
+        return incarnation;
+    }
+
+    /// Sends the requests and waits for all responses or the first failure.
+    ///
+    /// @return null if all nodes have returned the page
+    @Nullable Failure read() {
+        for (ReplicaNode node : nodes) {
+            if (node.isSelf()) {
+                ReplicaReader.Asker local = new LocalRead(node);
+                int ranges = question.ranges().size();
+                calls.readHere(
+                        question, isDigest ? new ReplicaServer.DigestAsker(ranges, local) : local);
+            } else if (isDigest) {
+                calls.digest(node, question.encode(), this);
+            } else {
+                calls.read(node, question, question.encode(), calls.timeoutNanos(question), this);
+            }
+        }
+        wakeup.await(this::isOver);
+        synchronized (this) {
+            return failure;
+        }
+    }
+
+    private synchronized boolean isOver() {
+        return failure != null || answers.size() == nodes.size();
+    }
+
+    /// After [#read]: treats a node that was not read as having no rows in this page.
+    synchronized void assumeEmpty(ReplicaNode node) {
+        answers.add(ReadResponse.empty(question.ranges().size()));
+        answered.add(node);
+    }
+
+    synchronized ReadRound.Result result() {
+        return new ReadRound.Result(question, answers, answered);
+    }
+
+    /// Total size of the responses.
+    synchronized long bytes() {
+        return bytes;
+    }
+
+    /// Whether all responses are identical.
+    synchronized boolean isSame() {
+        return isSame;
+    }
+
+    private void take(ReplicaNode from, byte[] array, int length) {
+        try {
+            int begin = isDigest ? Math.min(length, ReadResponseDigest.HEADER_BYTES) : 0;
+            ReadResponse answer =
+                    new ReadResponse(array, begin, length - begin, question.ranges().size());
+            synchronized (this) {
+                if (first == null) {
+                    first = array;
+                    firstLength = length;
+                }
+                isSame &= Arrays.equals(first, 0, firstLength, array, 0, length);
+                answers.add(answer);
+                answered.add(from);
+                bytes += length;
+            }
+            wakeup.wake();
+        } catch (ReplicaFormatException e) {
+            fail(from, Reason.REJECTED, String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void fail(ReplicaNode node, Reason reason, String text) {
+        synchronized (this) {
+            if (failure == null) {
+                failure = new Failure(node, reason, text);
+            }
+        }
+        wakeup.wake();
+    }
+
+    private ReplicaNode node(Endpoint endpoint) {
+        for (ReplicaNode node : nodes) {
+            if (node.endpoint().equals(endpoint)) {
+                return node;
+            }
+        }
+        throw new IllegalStateException("No page was requested from " + endpoint);
+    }
+
+    @Override
+    public void onResponse(Endpoint from, Message response) {
+        byte[] array = new byte[response.payload().remaining()];
+        response.payload().get(array);
+        take(node(from), array, array.length);
+    }
+
+    @Override
+    public void onFailure(Endpoint from, RequestFailure why) {
+        boolean isRejected = ReplicaFailedException.of(why) != null;
+        fail(node(from), isRejected ? Reason.REJECTED : Reason.UNREACHABLE, why.text());
+    }
+
+    private final class LocalRead implements ReplicaReader.Asker {
+        private final ReplicaNode self;
+
+        LocalRead(ReplicaNode self) {
+            this.self = self;
+        }
+
+        @Override
+        public void answered(ByteWriter answer) {
+            take(self, answer.array(), answer.length());
+        }
+
+        @Override
+        public void failed(RuntimeException why) {
+            if (why instanceof CorruptSSTableException damage) {
+                storage.noteDamage(damage);
+            }
+            boolean isDropped = RequestDroppedException.isCauseOf(why);
+            fail(
+                    self,
+                    isDropped ? Reason.UNREACHABLE : Reason.REJECTED,
+                    String.valueOf(why.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,25 @@
+/// Copies rows between replicas, for anti-entropy repair ([io.helenus.engine.maintenance.repair.merkle], scheduled by
+/// [io.helenus.engine.maintenance.repair]) and for topology changes. Read repair is in [io.helenus.engine.replication.read].
+///
+/// | class | job |
+/// |---|---|
+/// | `AntiEntropyRepair` | compares all ranges of a keyspace after a replication change |
+/// | `RepairTopology` | the ranges that this node shares with other replicas, and what that means for purging |
+/// | `RowExchange` | makes the rows equal whose hashes differ |
+/// | `RepairPlan` | the ranges to repair, and the replicas of each |
+/// | `ReplicaSync` | compares ranges between nodes and writes the rows that a target is missing |
+/// | `SyncRanges`, `SyncPage` | the remaining key ranges, and the read of one page or its digest |
+/// | `SyncSession` | makes the copied rows durable; fails if a target has restarted meanwhile |
+/// | `DurabilityBarrier` | makes nodes fsync everything they have acknowledged (the verb `SYNC`) |
+/// | `PaxosStateFilter` | selects the Paxos state that is streamed with a keyspace |
+///
+/// `ReplicaSync` builds no Merkle trees, so it also works with nodes of earlier releases. It reads each range from all
+/// replicas one page at a time: digests while they agree, and full pages where they differ. It merges those pages and
+/// writes to each replica what that replica is missing, with tombstones and original timestamps. This is idempotent and
+/// may run alongside writes.
+///
+/// Copying blocks, so it runs on virtual or repair threads. `DurabilityBarrier` never blocks.
+@NullMarked
+package io.helenus.engine.replication.sync;
+
+import org.jspecify.annotations.NullMarked;

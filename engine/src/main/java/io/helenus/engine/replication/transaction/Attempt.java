@@ -1,0 +1,262 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.Register;
+import io.helenus.engine.replication.paxos.RegisterChange;
+import io.helenus.engine.replication.paxos.RegisterRequest.Outcome;
+import io.helenus.engine.replication.paxos.RegisterSession;
+import io.helenus.engine.replication.transaction.Holder.CommitRecord;
+import io.helenus.engine.replication.transaction.Holder.Lease;
+import io.helenus.engine.replication.transaction.Holder.Lock;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
+import io.helenus.engine.replication.write.MutationBatch;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// One attempt of a transaction, up to its commit point: locks all partitions but the home, and decides on the home. One
+/// thread.
+final class Attempt {
+    /// How an attempt ends, unless it throws.
+    sealed interface End {}
+
+    /// @param record null if there are no locks, or nothing is written
+    record Committed(TransactionResult result, @Nullable CommitRecord record) implements End {}
+
+    /// An earlier request with the same token has committed.
+    record Repeated(Receipt receipt) implements End {}
+
+    /// Recovery has aborted the attempt, or one with a higher number.
+    record Fenced(long fence) implements End {}
+
+    /// A commit that has been proposed and may be decided.
+    ///
+    /// @param base the home's register that it replaces
+    private record Pending(Register base, RegisterChange change, Committed outcome) {}
+
+    private final TransactionServices services;
+    private final RegisterSession session;
+    private final TransactionPlan plan;
+    private final ConflictWait conflicts;
+    private final AttemptId id;
+    private final int leaseMillis;
+    private final Member home;
+    private final List<Member> others;
+    private final AttemptChanges changes;
+    private @Nullable Pending pending;
+    private @Nullable End end;
+
+    Attempt(
+            TransactionServices services,
+            RegisterSession session,
+            TransactionPlan plan,
+            ConflictWait conflicts,
+            AttemptId id,
+            int leaseMillis) {
+        this.services = services;
+        this.session = session;
+        this.plan = plan;
+        this.conflicts = conflicts;
+        this.id = id;
+        this.leaseMillis = leaseMillis;
+        List<Member> members = List.copyOf(plan.members().values());
+        home = members.getLast();
+        others = members.subList(0, members.size() - 1);
+        members.forEach(member -> member.mayBeLocked = false);
+        changes = new AttemptChanges(services, session, newLock(home));
+    }
+
+    AttemptChanges changes() {
+        return changes;
+    }
+
+    AttemptId id() {
+        return id;
+    }
+
+    PartitionAddress home() {
+        return home.address;
+    }
+
+    /// After an exception: whether the attempt may have committed, or still may.
+    boolean isInDoubt() {
+        return pending != null;
+    }
+
+    /// Whether the decision to commit has yet to reach the commit logs of a quorum.
+    boolean isCommitMissing() {
+        return home.request.isCommitMissing();
+    }
+
+    List<PartitionAddress> locked() {
+        return locked(others);
+    }
+
+    private static List<PartitionAddress> locked(List<Member> members) {
+        return members.stream()
+                .filter(member -> member.mayBeLocked)
+                .map(member -> member.address)
+                .toList();
+    }
+
+    End run() {
+        lockOthers();
+        while (end == null) {
+            conflicts.requireTime();
+            home.request.update(conflicts.priority(), home.command, this::decide);
+            session.await(List.of(home.request));
+            requireNoFailure(home);
+            if (home.request.outcome() == Outcome.WRITTEN && pending != null) {
+                end = pending.outcome();
+            } else if (end == null) {
+                conflicts.await(home, id, pending != null);
+            }
+        }
+        return end;
+    }
+
+    /// Tries all partitions at once. To wait for one, it gives up those after it, which excludes deadlock. It then goes on
+    /// in order, with twice as many at a time after each success.
+    private void lockOthers() {
+        int next = 0;
+        int window = Member.AT_ONCE_MAX;
+        while (next < others.size() && end == null) {
+            conflicts.requireTime();
+            int limit = Math.min(others.size(), next + window);
+            tryLocks(others.subList(next, limit));
+            while (next < limit && isLocked(others.get(next))) {
+                next++;
+            }
+            window = next == limit ? Math.min(2 * window, Member.AT_ONCE_MAX) : 1;
+            if (next < limit && end == null) {
+                List<Member> later = others.subList(next + 1, limit);
+                new Completion(services, session).unlock(locked(later), id);
+                later.forEach(member -> member.mayBeLocked = false);
+                conflicts.await(others.get(next), id, others.get(next).mayBeLocked);
+            }
+        }
+    }
+
+    private void tryLocks(List<Member> members) {
+        for (Member member : members) {
+            member.request.update(
+                    conflicts.priority(), member.command, register -> lock(member, register));
+        }
+        session.await(Member.requests(members));
+        for (Member member : members) {
+            requireNoFailure(member);
+            member.rows = member.request.rows();
+            if (member.request.outcome() == Outcome.WRITTEN) {
+                services.statistics().add(Event.LOCKED);
+            }
+        }
+    }
+
+    private @Nullable RegisterChange lock(Member member, Register register) {
+        PartitionState state = PartitionState.of(register);
+        if (isRepeated(member, state) || state.holder() != null) {
+            return null;
+        }
+        if (id.number() <= state.fence() && plan.isTableHome(member)) {
+            end = end == null ? new Fenced(state.fence()) : end;
+            return null;
+        }
+        member.mayBeLocked = true;
+        return state.heldBy(newLock(member)).toChange();
+    }
+
+    private Lock newLock(Member member) {
+        return new Lock(lease(member), home.address, plan.homes());
+    }
+
+    /// Another request may have finished the lock that an earlier try proposed.
+    private boolean isLocked(Member member) {
+        Outcome outcome = member.request.outcome();
+        return outcome == Outcome.WRITTEN || outcome == Outcome.READ && member.state().isHeldBy(id);
+    }
+
+    private boolean isRepeated(Member member, PartitionState state) {
+        Receipt receipt = state.receipt();
+        if (receipt == null
+                || !plan.isToken(member)
+                || receipt.expiryMicros() < services.wallMicros()) {
+            return false;
+        }
+        end = new Repeated(receipt);
+        return true;
+    }
+
+    private Lease lease(Member member) {
+        return new Lease(id, member.address.keyspace(), services.calls().epoch(), leaseMillis);
+    }
+
+    private static void requireNoFailure(Member member) {
+        CqlException failure = member.request.failure();
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    /// The update of the home's register that commits the transaction.
+    private @Nullable RegisterChange decide(Register register) {
+        PartitionState state = PartitionState.of(register);
+        Pending earlier = pending;
+        if (earlier != null) {
+            if (register.version() == earlier.base().version()) {
+                return earlier.change();
+            }
+            if (state.hasCommitted(id)) {
+                end = earlier.outcome();
+                return null;
+            }
+            if (!state.remembersAllSince(PartitionState.of(earlier.base()))) {
+                throw services.timeout(0);
+            }
+            pending = null; // another value has replaced the base, so the proposal is void
+        }
+        if (state.fence() >= id.number()) {
+            end = new Fenced(state.fence());
+            return null;
+        }
+        if (isRepeated(home, state) || state.holder() != null) {
+            return null;
+        }
+        plan.requireCurrentTables();
+        home.rows = home.request.rows();
+        Pending proposed = evaluate(register, state);
+        pending = proposed;
+        return proposed.change();
+    }
+
+    private Pending evaluate(Register base, PartitionState state) {
+        Transaction.Evaluation evaluation;
+        long timestamp;
+        try (TransactionSnapshot snapshot =
+                new TransactionSnapshot(services, session, plan.members())) {
+            evaluation = plan.transaction().evaluate(snapshot);
+            timestamp = snapshot.highestTimestamp();
+            MutationBatch batch = evaluation.writes();
+            if (batch != null) {
+                changes.record(batch, snapshot);
+            }
+        }
+        long now = services.wallMicros();
+        List<Holder.Write> writes = plan.writes(evaluation, now);
+        Holder.Write own = writes.getLast();
+        CommitRecord record =
+                others.isEmpty() || writes.stream().allMatch(Holder.Write::isEmpty)
+                        ? null
+                        : new CommitRecord(
+                                lease(home),
+                                timestamp,
+                                now,
+                                writes.subList(0, others.size()),
+                                plan.homes());
+        PartitionState next = state.committed(id, timestamp, own.receipt()).heldBy(record);
+        RegisterChange change = next.toChange(own.mutation());
+        plan.requireSize(change.value().length + change.mutation().length);
+        return new Pending(
+                base,
+                change,
+                new Committed(new TransactionResult(evaluation.result(), false), record));
+    }
+}

@@ -1,0 +1,97 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.changefeed.capture.ChangeCapture;
+import io.helenus.engine.replication.changefeed.horizon.ChangeHold;
+import io.helenus.engine.replication.changefeed.horizon.ChangeHolds;
+import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.replication.changefeed.horizon.StampedWrites;
+import io.helenus.engine.replication.paxos.Register;
+import io.helenus.engine.replication.paxos.RegisterSession;
+import io.helenus.engine.replication.transaction.Holder.Lock;
+import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.engine.storage.changefeed.ChangeMark;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+/// Puts the writes of an attempt into their tables' change feeds. All get one time, which is held until they are applied,
+/// by whichever node. The hold's subject is an encoded [PartitionState] with the attempt's lock. One thread.
+final class AttemptChanges {
+    private final TransactionServices services;
+    private final RegisterSession session;
+    private final Lock lock;
+    private final ChangeHolds holds = new ChangeHolds();
+
+    /// @param lock names the attempt and its home
+    AttemptChanges(TransactionServices services, RegisterSession session, Lock lock) {
+        this.services = services;
+        this.session = session;
+        this.lock = lock;
+    }
+
+    /// Resolves a hold as recovery would: aborts its attempt, or finishes it if it has committed.
+    static ChangeHold.Resolver resolver(TransactionServices services) {
+        return subject -> {
+            if (PartitionStateCodec.decode(subject).holder() instanceof Lock held) {
+                new Completion(services, services.newSession()).decide(held);
+            }
+        };
+    }
+
+    /// Marks and stamps the mutations in place. To be called while the home's promise and all locks are held, so that the
+    /// time is later than that of every earlier write to the partitions.
+    void record(MutationBatch writes, Snapshot snapshot) {
+        for (int i = 0; i < writes.count(); i++) {
+            if (ChangeOrder.predatesFeed(writes.table(i))) {
+                throw services.timeout(0); // not applied; the retry is bound to the new schema
+            }
+        }
+        if (!StampedWrites.needsStamp(writes)) { // an ordinary statement has marked its own
+            UUID id = new UUID(lock.attempt().number(), lock.attempt().nonce());
+            ChangeCapture.mark(writes, snapshot::open, services.calls().nowSeconds(), id);
+        }
+        List<ChangeOrder.Partition> partitions = new ArrayList<>();
+        for (int i = 0; i < writes.count(); i++) {
+            ByteWriter mutation = writes.mutation(i);
+            if (StampedWrites.needsStamp(writes.table(i), mutation)) {
+                long token = ChangeMark.token(mutation.array(), 0, mutation.length());
+                partitions.add(new ChangeOrder.Partition(writes.table(i), token));
+            }
+        }
+        if (!partitions.isEmpty()) {
+            hold(partitions).stamp(writes);
+        }
+    }
+
+    private ChangeHold hold(List<ChangeOrder.Partition> partitions) {
+        CompletableFuture<ChangeHold> hold =
+                holds.add(
+                        services.paxos()
+                                .changeOrder()
+                                .hold(
+                                        partitions,
+                                        ConsistencyLevel.SERIAL,
+                                        ChangeHold.Kind.TRANSACTION,
+                                        PartitionStateCodec.encode(
+                                                PartitionState.of(Register.BLANK).heldBy(lock)),
+                                        services.calls().timeouts().conditional().toNanos()));
+        Callbacks.whenComplete(hold, (_, _) -> session.waiter().wake());
+        if (!session.await(hold::isDone, Long.MAX_VALUE)) {
+            throw services.timeout(0);
+        }
+        if (hold.isCompletedExceptionally()) {
+            throw hold.exceptionNow() instanceof CqlException e ? e : services.timeout(0);
+        }
+        return hold.resultNow();
+    }
+
+    /// @param isSettled whether the attempt is known to be applied on quorums, or to be void
+    void end(boolean isSettled) {
+        holds.end(isSettled);
+    }
+}

@@ -1,0 +1,99 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.RegisterRequest;
+import io.helenus.engine.replication.paxos.RegisterSession;
+import io.helenus.engine.replication.paxos.RegisterWatchList;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/// Waits until a transaction may try a partition again: it is free, and no older transaction waits for it. Recovers the
+/// holder if that outlasts its lease. One thread.
+final class ConflictWait {
+    private static final long POLL_NANOS_MIN = 2_000_000;
+    private static final long POLL_NANOS_MAX = 20_000_000;
+
+    /// The interval between polls is this fraction of the time for which nothing has changed.
+    private static final int POLL_DIVISOR = 4;
+
+    /// After this, another request's proposal is preempted and finished.
+    private static final long PROPOSAL_NANOS_MAX = 200_000_000;
+
+    private final TransactionServices services;
+    private final RegisterSession session;
+    private final long priority;
+    private int conflicts;
+    private boolean isResuming;
+
+    /// @param priority see [RegisterRequest#peek]
+    ConflictWait(TransactionServices services, RegisterSession session, long priority) {
+        this.services = services;
+        this.session = session;
+        this.priority = priority;
+    }
+
+    /// The priority for the next update.
+    long priority() {
+        boolean bypasses = isResuming;
+        isResuming = false;
+        return bypasses ? RegisterWatchList.bypassing(priority) : priority;
+    }
+
+    /// @throws CqlException if the transaction's deadline has passed
+    void requireTime() {
+        if (session.nanosLeft() <= 0) {
+            throw services.timeout(conflicts);
+        }
+    }
+
+    /// @param hasProposed whether the attempt has a proposal with an unknown outcome there. Unless another attempt holds
+    ///     the partition, it resumes ahead of older transactions, because these may be waiting for that proposal
+    void await(Member member, AttemptId attempt, boolean hasProposed) {
+        conflicts++;
+        services.statistics().add(Event.CONFLICT);
+        RegisterRequest request = member.request;
+        long version = request.register().version();
+        long changedNanos = services.nanoTime();
+        AttemptId holding = attempt;
+        long heldNanos = changedNanos;
+        while (true) {
+            requireTime();
+            request.peek(priority);
+            session.await(List.of(request));
+            CqlException failure = request.failure();
+            if (failure != null) {
+                throw failure;
+            }
+            long now = services.nanoTime();
+            if (request.register().version() != version) {
+                version = request.register().version();
+                changedNanos = now;
+            }
+            Holder holder = member.state().holder();
+            if (holder == null || holder.attempt().equals(attempt)) {
+                if (holder != null || hasProposed && holding.equals(attempt)) {
+                    isResuming = true;
+                    session.backOff(Math.min(POLL_NANOS_MIN * conflicts, POLL_NANOS_MAX));
+                    return;
+                }
+                if (isOpen(request, now - changedNanos > PROPOSAL_NANOS_MAX)) {
+                    return;
+                }
+            } else if (!holder.attempt().equals(holding)) {
+                holding = holder.attempt();
+                heldNanos = now;
+            } else if (now - heldNanos > TimeUnit.MILLISECONDS.toNanos(holder.lease().millis())) {
+                new Completion(services, session).recover(member.address, holder);
+                return;
+            }
+            long interval = (now - changedNanos) / POLL_DIVISOR;
+            session.backOff(Math.clamp(interval, POLL_NANOS_MIN, POLL_NANOS_MAX));
+        }
+    }
+
+    private static boolean isOpen(RegisterRequest peeked, boolean mayPreempt) {
+        return peeked.outcome() == RegisterRequest.Outcome.READ
+                && (mayPreempt || !peeked.hasUnfinished());
+    }
+}

@@ -1,0 +1,92 @@
+package io.helenus.engine.replication.transaction;
+
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// What an unfinished transaction keeps in a partition's register. No other transaction writes the partition meanwhile.
+public sealed interface Holder {
+    /// The part that all holders have.
+    ///
+    /// @param keyspace of the partition that is held
+    /// @param epoch the metadata epoch of the coordinator; a node that is behind it cannot tell which tables exist
+    /// @param millis how long others leave the attempt alone, counted on their own clocks from when they see it
+    record Lease(AttemptId attempt, String keyspace, long epoch, int millis) {}
+
+    Lease lease();
+
+    /// One for each table, in the order in which they learn the outcome; the attempt's home is the first. Empty for a
+    /// transaction on one table, and below feature level 6.
+    List<TableHome> homes();
+
+    default AttemptId attempt() {
+        return lease().attempt();
+    }
+
+    /// The partition may be about to change, so it cannot be read either. The home knows the outcome.
+    record Lock(Lease lease, PartitionAddress home, List<TableHome> homes) implements Holder {
+        public Lock(Lease lease, PartitionAddress home) {
+            this(lease, home, List.of());
+        }
+    }
+
+    /// The transaction has committed in this partition, its home or a table home, which has been written.
+    ///
+    /// @param timestamp the highest write timestamp of the transaction
+    /// @param committedMicros by the coordinator's wall clock; compared with the time of a truncation
+    /// @param writes one for each partition that was still locked when the record was stored
+    record CommitRecord(
+            Lease lease,
+            long timestamp,
+            long committedMicros,
+            List<Write> writes,
+            List<TableHome> homes)
+            implements Holder {
+        public CommitRecord(Lease lease, long timestamp, long committedMicros, List<Write> writes) {
+            this(lease, timestamp, committedMicros, writes, List.of());
+        }
+
+        /// The write to the next table home that has to learn of the commit. A table that is only read need not.
+        ///
+        /// @return null if the commit is final
+        @Nullable Write nextHome() {
+            for (TableHome home : homes) {
+                Write ofHome = null;
+                boolean isWritten = false;
+                for (Write write : writes) {
+                    ofHome = write.address().equals(home.address()) ? write : ofHome;
+                    isWritten |=
+                            !write.isEmpty() && write.address().key().table().equals(home.table());
+                }
+                if (ofHome != null && isWritten) {
+                    return ofHome;
+                }
+            }
+            return null;
+        }
+
+        CommitRecord without(Predicate<PartitionAddress> isLeftOut) {
+            List<Write> rest =
+                    writes.stream().filter(write -> !isLeftOut.test(write.address())).toList();
+            return new CommitRecord(lease, timestamp, committedMicros, rest, homes);
+        }
+
+        /// The record as a table home stores it.
+        CommitRecord copyFor(PartitionAddress home) {
+            Lease there = new Lease(attempt(), home.keyspace(), lease.epoch(), lease.millis());
+            return new CommitRecord(
+                    there, timestamp, committedMicros, without(home::equals).writes, homes);
+        }
+    }
+
+    /// What a committed transaction does to one partition.
+    ///
+    /// @param mutation empty if it only reads the partition
+    /// @param receipt null unless the partition stands for a request token
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Write(PartitionAddress address, byte[] mutation, @Nullable Receipt receipt) {
+        boolean isEmpty() {
+            return mutation.length == 0 && receipt == null;
+        }
+    }
+}

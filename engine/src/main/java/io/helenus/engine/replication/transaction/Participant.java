@@ -1,0 +1,30 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A partition that a transaction reads or writes.
+///
+/// @param partition token, length and key
+/// @param rows a read of this partition alone that the replicas answer together with the Paxos promise, which saves
+///     [Snapshot#open] a round trip; must not be changed or reused; null for none
+@SuppressWarnings("ArrayRecordComponent") // never compared
+public record Participant(ReplicatedTable table, byte[] partition, @Nullable ReadCommand rows) {
+    /// How many rows of a deleted range are searched for timestamps in the future.
+    private static final int RANGE_ROWS_MAX = 1_000;
+
+    /// A partition in which these ranges are written or deleted. Even a blind write reads its rows, so that its timestamp
+    /// can be later than theirs.
+    public static Participant writing(
+            ReplicatedTable table, byte[] partition, List<PositionRange> ranges) {
+        List<PositionRange> rows = PositionRange.union(ranges);
+        ReadCommand command = new ReadCommand();
+        command.partition(table, null, rows, false).writeBytes(partition);
+        command.expectRows(Math.max(RANGE_ROWS_MAX, rows.size()));
+        boolean isEmpty = rows.isEmpty() && !table.hasStatic();
+        return new Participant(table, partition, isEmpty ? null : command);
+    }
+}

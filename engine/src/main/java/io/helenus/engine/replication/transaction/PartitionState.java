@@ -1,0 +1,92 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.replication.paxos.Register;
+import io.helenus.engine.replication.paxos.RegisterChange;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The value of a partition's Paxos register, with its transitions. Immutable.
+///
+/// @param timestamp the highest write timestamp of the transactions that have committed here
+/// @param fence no attempt with a number up to this may commit with this partition as its home
+/// @param commits how many transactions have committed here
+/// @param recent the nonces of the last of them, the latest first
+public record PartitionState(
+        long timestamp,
+        long fence,
+        long commits,
+        List<Long> recent,
+        @Nullable Holder holder,
+        @Nullable Receipt receipt) {
+    static final int RECENT_MAX = 8;
+    static final byte[] NO_MUTATION = {};
+
+    private static final PartitionState BLANK = new PartitionState(0, 0, 0, List.of(), null, null);
+
+    public static PartitionState of(Register register) {
+        return register.version() == 0 ? BLANK : PartitionStateCodec.decode(register.value());
+    }
+
+    /// Whether the rows may be about to change, or have a write whose commit is not known to be final.
+    boolean isLocked() {
+        return holder instanceof Holder.Lock
+                || holder instanceof Holder.CommitRecord record && record.nextHome() != null;
+    }
+
+    boolean isHeldBy(AttemptId attempt) {
+        return holder != null && holder.attempt().equals(attempt);
+    }
+
+    boolean hasCommitted(AttemptId attempt) {
+        return recent.contains(attempt.nonce());
+    }
+
+    /// For a table home that an attempt has locked: whether recovery may have removed the lock without the write.
+    boolean mayHaveAborted(AttemptId attempt) {
+        return fence >= attempt.number() && !isHeldBy(attempt) && !hasCommitted(attempt);
+    }
+
+    /// Whether [#recent] has every transaction that has committed since an earlier state.
+    boolean remembersAllSince(PartitionState earlier) {
+        return commits - earlier.commits <= RECENT_MAX;
+    }
+
+    /// @param next null to release the partition
+    PartitionState heldBy(@Nullable Holder next) {
+        return new PartitionState(timestamp, fence, commits, recent, next, receipt);
+    }
+
+    PartitionState fencing(AttemptId attempt) {
+        long raised = Math.max(fence, attempt.number());
+        return new PartitionState(timestamp, raised, commits, recent, holder, receipt);
+    }
+
+    /// The state after a transaction's write, without a holder.
+    ///
+    /// @param written null to keep the receipt
+    PartitionState committed(AttemptId attempt, long writeTimestamp, @Nullable Receipt written) {
+        List<Long> latest = new ArrayList<>(RECENT_MAX);
+        latest.add(attempt.nonce());
+        latest.addAll(recent.subList(0, Math.min(recent.size(), RECENT_MAX - 1)));
+        return new PartitionState(
+                Math.max(timestamp, writeTimestamp),
+                fence,
+                commits + 1,
+                latest,
+                null,
+                written == null ? receipt : written);
+    }
+
+    RegisterChange toChange() {
+        return new RegisterChange(
+                PartitionStateCodec.encode(this), holder != null, false, NO_MUTATION);
+    }
+
+    /// Scans and the commit log archive see only what is committed, so a mutation or a commit record is synced.
+    RegisterChange toChange(byte[] mutation) {
+        boolean isSynced = mutation.length > 0 || holder instanceof Holder.CommitRecord;
+        return new RegisterChange(
+                PartitionStateCodec.encode(this), holder != null, isSynced, mutation);
+    }
+}

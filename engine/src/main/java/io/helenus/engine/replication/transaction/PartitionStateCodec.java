@@ -1,0 +1,214 @@
+package io.helenus.engine.replication.transaction;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.transaction.Holder.CommitRecord;
+import io.helenus.engine.replication.transaction.Holder.Lease;
+import io.helenus.engine.replication.transaction.Holder.Lock;
+import io.helenus.engine.replication.transaction.Holder.Write;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The stored format of a [PartitionState]; the package describes it.
+public final class PartitionStateCodec {
+    private static final int VERSION = 1;
+    private static final int VERSION_WITH_HOMES = 2;
+    private static final int NO_RECEIPT = 0;
+    private static final int RECEIPT = 1;
+    private static final int SAME_RECEIPT = 2;
+    private static final int FREE = 0;
+    private static final int LOCK = 1;
+    private static final int RECORD = 2;
+
+    private PartitionStateCodec() {}
+
+    static byte[] encode(PartitionState state) {
+        List<TableHome> homes = state.holder() == null ? List.of() : state.holder().homes();
+        ByteWriter out =
+                new ByteWriter(256).writeByte(homes.isEmpty() ? VERSION : VERSION_WITH_HOMES);
+        out.writeLong(state.timestamp()).writeLong(state.fence()).writeLong(state.commits());
+        out.writeByte(state.recent().size());
+        state.recent().forEach(out::writeLong);
+        write(out, state.receipt());
+        switch (state.holder()) {
+            case null -> out.writeByte(FREE);
+            case Lock lock -> {
+                write(out.writeByte(LOCK), lock.lease());
+                write(out, lock.home());
+            }
+            case CommitRecord record -> {
+                write(out.writeByte(RECORD), record.lease());
+                out.writeLong(record.timestamp()).writeLong(record.committedMicros());
+                write(out, record.writes());
+            }
+        }
+        if (!homes.isEmpty()) {
+            out.writeInt(homes.size());
+            for (TableHome home : homes) {
+                write(out, home.address());
+                out.writeLong(home.incarnation());
+            }
+        }
+        return out.toArray();
+    }
+
+    /// The receipts of a record are all the same, and only a record with table homes has several.
+    private static void write(ByteWriter out, List<Write> writes) {
+        out.writeInt(writes.size());
+        boolean hasReceipt = false;
+        for (Write write : writes) {
+            write(out, write.address());
+            write(out, write.mutation());
+            if (hasReceipt && write.receipt() != null) {
+                out.writeByte(SAME_RECEIPT);
+            } else {
+                write(out, write.receipt());
+            }
+            hasReceipt |= write.receipt() != null;
+        }
+    }
+
+    private static void write(ByteWriter out, Lease lease) {
+        out.writeLong(lease.attempt().number()).writeLong(lease.attempt().nonce());
+        write(out, lease.keyspace().getBytes(UTF_8));
+        out.writeLong(lease.epoch()).writeInt(lease.millis());
+    }
+
+    private static void write(ByteWriter out, PartitionAddress address) {
+        write(out, address.keyspace().getBytes(UTF_8));
+        UUID table = address.key().table();
+        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        write(out, address.key().partition());
+    }
+
+    private static void write(ByteWriter out, @Nullable Receipt receipt) {
+        out.writeByte(receipt == null ? NO_RECEIPT : RECEIPT);
+        if (receipt != null) {
+            write(out, receipt.fingerprint());
+            write(out, receipt.result());
+            out.writeLong(receipt.expiryMicros());
+        }
+    }
+
+    private static void write(ByteWriter out, byte[] bytes) {
+        out.writeInt(bytes.length).writeBytes(bytes);
+    }
+
+    static boolean isDecodable(byte[] bytes) {
+        try {
+            var _ = decode(bytes);
+            return true;
+        } catch (ReplicaFormatException _) {
+            return false;
+        }
+    }
+
+    /// @throws ReplicaFormatException if the bytes are malformed, or of a later version
+    public static PartitionState decode(byte[] bytes) {
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        try {
+            int version = Byte.toUnsignedInt(in.get());
+            if (version != VERSION && version != VERSION_WITH_HOMES) {
+                throw new ReplicaFormatException(
+                        "Transaction state has format version %d, but this release reads only up to %d"
+                                .formatted(version, VERSION_WITH_HOMES));
+            }
+            long timestamp = in.getLong();
+            long fence = in.getLong();
+            long commits = in.getLong();
+            List<Long> recent = new ArrayList<>();
+            for (int count = in.get(); count > 0; count--) {
+                recent.add(in.getLong());
+            }
+            Receipt receipt = receipt(in, null);
+            return new PartitionState(
+                    timestamp, fence, commits, recent, holder(in, version), receipt);
+        } catch (BufferUnderflowException _) {
+            throw malformed(in);
+        }
+    }
+
+    private static @Nullable Holder holder(ByteBuffer in, int version) {
+        return switch (in.get()) {
+            case FREE -> null;
+            case LOCK -> new Lock(lease(in), address(in), homes(in, version));
+            case RECORD ->
+                    new CommitRecord(
+                            lease(in), in.getLong(), in.getLong(), writes(in), homes(in, version));
+            default -> throw malformed(in);
+        };
+    }
+
+    private static List<Write> writes(ByteBuffer in) {
+        List<Write> writes = new ArrayList<>();
+        Receipt earlier = null;
+        for (int count = in.getInt(); count > 0; count--) {
+            Write write = new Write(address(in), bytes(in), receipt(in, earlier));
+            earlier = earlier == null ? write.receipt() : earlier;
+            writes.add(write);
+        }
+        return writes;
+    }
+
+    private static List<TableHome> homes(ByteBuffer in, int version) {
+        if (version == VERSION) {
+            return List.of();
+        }
+        List<TableHome> homes = new ArrayList<>();
+        for (int count = in.getInt(); count > 0; count--) {
+            homes.add(new TableHome(address(in), in.getLong()));
+        }
+        return homes;
+    }
+
+    private static Lease lease(ByteBuffer in) {
+        AttemptId attempt = new AttemptId(in.getLong(), in.getLong());
+        return new Lease(attempt, new String(bytes(in), UTF_8), in.getLong(), in.getInt());
+    }
+
+    private static PartitionAddress address(ByteBuffer in) {
+        String keyspace = new String(bytes(in), UTF_8);
+        UUID table = new UUID(in.getLong(), in.getLong());
+        byte[] partition = bytes(in);
+        if (partition.length < RowKeys.PARTITION_KEY_OFFSET) {
+            throw malformed(in);
+        }
+        return new PartitionAddress(keyspace, new PaxosKey(table, partition));
+    }
+
+    private static @Nullable Receipt receipt(ByteBuffer in, @Nullable Receipt earlier) {
+        int kind = in.get();
+        if (kind == SAME_RECEIPT && earlier != null) {
+            return earlier;
+        }
+        return switch (kind) {
+            case NO_RECEIPT -> null;
+            case RECEIPT -> new Receipt(bytes(in), bytes(in), in.getLong());
+            default -> throw malformed(in);
+        };
+    }
+
+    private static byte[] bytes(ByteBuffer in) {
+        int length = in.getInt();
+        if (length < 0 || length > in.remaining()) {
+            throw malformed(in);
+        }
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
+    }
+
+    private static ReplicaFormatException malformed(ByteBuffer in) {
+        return new ReplicaFormatException(
+                "Transaction state of %d bytes is malformed at offset %d"
+                        .formatted(in.limit(), in.position()));
+    }
+}

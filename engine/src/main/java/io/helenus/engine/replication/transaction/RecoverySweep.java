@@ -1,0 +1,370 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.replication.paxos.LocalRegisters;
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.paxos.PaxosStateRow;
+import io.helenus.engine.replication.paxos.Register;
+import io.helenus.engine.replication.paxos.RegisterChange;
+import io.helenus.engine.replication.paxos.RegisterWatchList;
+import io.helenus.engine.replication.paxos.RegisterWatchList.Idle;
+import io.helenus.engine.replication.replica.WriteOrigin;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.transaction.TransactionStatistics.Event;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.background.BackgroundTask;
+import io.helenus.engine.util.background.Next;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Finds the locks, commit records and proposals that coordinators have left on this replica, and ends their
+/// transactions even if no client touches those partitions again. Any thread; only its executor blocks.
+final class RecoverySweep {
+    private static final Logger LOG = LoggerFactory.getLogger(RecoverySweep.class);
+    private static final long IDLE_NANOS = 1_000_000_000;
+    private static final long LOG_AGAIN_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int WORKERS_MAX = 32;
+    private static final int REPORTED_MAX = 1_000;
+
+    /// Less than the shortest TTL of Paxos state.
+    private static final long SCAN_NANOS = TimeUnit.HOURS.toNanos(1);
+
+    /// A register that is not settled on this replica.
+    ///
+    /// @param holders in the committed and the accepted value
+    private record Suspect(
+            Idle register, LocalRegisters.Copy copy, List<Holder> holders, boolean isUndecodable) {}
+
+    private final TransactionServices services;
+    private final RegisterWatchList watchList;
+    private final BackgroundTask sweeping;
+    private final BackgroundTask scanning;
+    private final Queue<Suspect> suspects = new ConcurrentLinkedQueue<>();
+    private final Set<PaxosKey> inProgress = ConcurrentHashMap.newKeySet(); // never iterated
+    private final Set<PaxosKey> reported = ConcurrentHashMap.newKeySet(); // never iterated
+    private final AtomicInteger workers = new AtomicInteger();
+
+    /// At the start. The node may have crashed before it noted their use, and the mode may have been switched off since.
+    private final boolean hadTransactionalTable;
+
+    private volatile long scannedPlacement = -1;
+    private volatile long placementToScan;
+    private volatile long scannedNanos;
+    private volatile boolean isUseNoted;
+    private volatile long loggedNanos;
+
+    RecoverySweep(TransactionServices services) {
+        loggedNanos = services.nanoTime() - LOG_AGAIN_NANOS;
+        this.services = services;
+        watchList = services.paxos().server().watchList();
+        isUseNoted = wasUsedBefore();
+        hadTransactionalTable = hasTransactionalTable();
+        scanning = task("transaction_scan", "Searching for unfinished transactions", this::scan);
+        sweeping = task("transaction_recovery", "Recovering unfinished transactions", this::sweep);
+    }
+
+    /// A node that has never had a transactional table starts no task at all.
+    private boolean wasUsedBefore() {
+        TableStore paxos = services.storage().table(PaxosStateRow.table());
+        if (paxos == null) {
+            return false;
+        }
+        try (LocalRegisters registers = open(paxos)) {
+            return registers.areInUse();
+        } catch (CorruptSSTableException | UncheckedIOException _) {
+            return true; // the scan reports it
+        }
+    }
+
+    boolean hasUsedRegisters() {
+        return isUseNoted || hadTransactionalTable;
+    }
+
+    void start() {
+        TableStore paxos = services.storage().table(PaxosStateRow.table());
+        if (paxos == null) {
+            return;
+        }
+        long placement = services.environment().replicas().version();
+        if (placement != scannedPlacement || services.nanoTime() - scannedNanos > SCAN_NANOS) {
+            if (hasUsedRegisters() || hasTransactionalTable()) {
+                placementToScan = placement;
+                scanning.runIfIdle();
+            } else {
+                scanned(placement);
+            }
+        }
+        if (watchList.size() > 0) {
+            sweeping.runIfIdle();
+        }
+    }
+
+    private BackgroundTask task(String name, String description, Consumer<TableStore> work) {
+        return services.environment()
+                .tasks()
+                .define(name, description)
+                .runOn(services.environment().queued())
+                .build(() -> run(work));
+    }
+
+    private Next run(Consumer<TableStore> work) {
+        try {
+            work.accept(Objects.requireNonNull(services.storage().table(PaxosStateRow.table())));
+            return Next.IDLE;
+        } catch (RuntimeException e) {
+            warn("the search for them", e);
+            return Next.failed(e.toString());
+        }
+    }
+
+    /// The watch list lacks the registers from before a restart, those that were streamed to this node, and those of which
+    /// it got only the commit.
+    private void scan(TableStore paxos) {
+        long placement = placementToScan;
+        noteUse();
+        try (LocalRegisters registers = open(paxos)) {
+            registers.watchUnsettled(watchList);
+        }
+        scanned(placement);
+    }
+
+    private void scanned(long placement) {
+        scannedPlacement = placement;
+        scannedNanos = services.nanoTime();
+    }
+
+    private void noteUse() {
+        if (!isUseNoted) {
+            isUseNoted = true;
+            writeLocally(LocalRegisters.inUse());
+        }
+    }
+
+    private boolean hasTransactionalTable() {
+        return services.storage().tables().stream().anyMatch(this::isTransactional);
+    }
+
+    private boolean isTransactional(TableStore store) {
+        ReplicatedTable table = services.environment().tables().apply(store.name().id());
+        return table != null && table.isTransactional();
+    }
+
+    private LocalRegisters open(TableStore paxos) {
+        return new LocalRegisters(
+                paxos, services.storage().newReadContext(), services.calls().nowSeconds());
+    }
+
+    /// Point-in-time restore reads only the last minute of the commit log for open records, so they are logged again.
+    private void sweep(TableStore paxos) {
+        boolean logsRecords = services.nanoTime() - loggedNanos > LOG_AGAIN_NANOS;
+        loggedNanos = logsRecords ? services.nanoTime() : loggedNanos;
+        noteUse();
+        try (LocalRegisters registers = open(paxos)) {
+            for (Idle register : watchList.idle(IDLE_NANOS)) {
+                try {
+                    check(register, registers.read(register.key()), logsRecords);
+                } catch (ReplicaFormatException e) {
+                    report(register.key(), e);
+                    watchList.settled(register);
+                } catch (RuntimeException e) { // it must not hide the registers after it
+                    warn(register.key().toString(), e);
+                }
+            }
+        }
+        for (int i = Math.min(suspects.size(), WORKERS_MAX - workers.get()); i > 0; i--) {
+            workers.incrementAndGet();
+            services.environment().queued().execute(this::work);
+        }
+    }
+
+    private void check(Idle register, LocalRegisters.Copy copy, boolean logsRecords) {
+        Suspect suspect;
+        try {
+            suspect = new Suspect(register, copy, holders(copy), false);
+        } catch (ReplicaFormatException e) {
+            report(register.key(), e);
+            queue(new Suspect(register, copy, List.of(), true));
+            return;
+        }
+        if (copy.isSettled()) {
+            watchList.settled(register);
+            return;
+        }
+        if (logsRecords
+                && PartitionState.of(copy.committed()).holder() instanceof Holder.CommitRecord) {
+            writeLocally(LocalRegisters.rewrite(register.key(), copy.committed()));
+        }
+        if (isOverdue(suspect)) {
+            queue(suspect);
+        }
+    }
+
+    private void queue(Suspect suspect) {
+        if (inProgress.add(suspect.register().key())) {
+            suspects.add(suspect);
+        }
+    }
+
+    private void report(PaxosKey key, ReplicaFormatException cause) {
+        if (reported.size() >= REPORTED_MAX || !reported.add(key)) {
+            return;
+        }
+        services.statistics().add(Event.UNDECODABLE);
+        byte[] partition = key.partition();
+        LOG.error(
+                "Cannot decode the transaction state in system.paxos with row_key = 0x{} and cf_id = {}: {}. It is"
+                        + " replaced with another replica's copy if one is intact; otherwise requests for this partition"
+                        + " fail (see TRANSACTIONS.md)",
+                HexFormat.of().formatHex(partition, RowKeys.PARTITION_KEY_OFFSET, partition.length),
+                key.table(),
+                cause.getMessage());
+    }
+
+    private static List<Holder> holders(LocalRegisters.Copy copy) {
+        List<Holder> holders = new ArrayList<>(2);
+        addHolder(PartitionState.of(copy.committed()), holders);
+        RegisterChange uncommitted = copy.uncommitted();
+        if (uncommitted != null) {
+            addHolder(PartitionStateCodec.decode(uncommitted.value()), holders);
+        }
+        return holders;
+    }
+
+    private static void addHolder(PartitionState state, List<Holder> holders) {
+        if (state.holder() != null) {
+            holders.add(state.holder());
+        }
+    }
+
+    private boolean isOverdue(Suspect suspect) {
+        long idleMillis =
+                TimeUnit.NANOSECONDS.toMillis(
+                        services.nanoTime() - suspect.register().sinceNanos());
+        return suspect.holders().stream()
+                .map(Holder::lease)
+                .allMatch(lease ->
+                        idleMillis >= lease.millis() && lease.epoch() <= services.calls().epoch());
+    }
+
+    private void work() {
+        try {
+            for (Suspect suspect = suspects.poll(); suspect != null; suspect = suspects.poll()) {
+                try {
+                    recover(suspect);
+                    watchList.settled(suspect.register());
+                } catch (RuntimeException e) {
+                    warn(suspect.register().key().toString(), e);
+                } finally {
+                    inProgress.remove(suspect.register().key());
+                }
+            }
+        } finally {
+            workers.decrementAndGet();
+        }
+    }
+
+    /// The local copy may be stale, so a quorum says who holds the partition. A holder that this replica has not seen is
+    /// left to those that have.
+    private void recover(Suspect suspect) {
+        PaxosKey key = suspect.register().key();
+        String keyspace = keyspaceOf(suspect);
+        if (keyspace == null) {
+            return;
+        }
+        PartitionAddress address = new PartitionAddress(keyspace, key);
+        Completion completion = new Completion(services, services.newSession());
+        if (suspect.isUndecodable()) {
+            heal(completion, address);
+            return;
+        }
+        for (Holder seen : suspect.holders()) {
+            if (completion.hasEnded(address, seen)) { // before the read can revive a lost proposal
+                completion.decide(seen);
+            }
+        }
+        PartitionState state = completion.read(address);
+        Holder holder = state == null ? null : state.holder();
+        if (holder != null
+                && suspect.holders().stream()
+                        .anyMatch(seen -> seen.attempt().equals(holder.attempt()))) {
+            completion.recover(address, holder);
+        }
+        // It has no TTL, so on a replica that has missed the release it would outlive the release.
+        Register stale = suspect.copy().committed();
+        if (stale.isHeld()) {
+            writeLocally(LocalRegisters.deletion(key, stale, services.calls().nowSeconds()));
+        }
+    }
+
+    /// Without an intact copy it gives up until the next scan. Too few replicas are a reason to retry.
+    private void heal(Completion completion, PartitionAddress address) {
+        try {
+            completion.rewrite(address);
+        } catch (CqlException e) {
+            if (e.code() != ErrorCode.WRITE_FAILURE) {
+                throw e;
+            }
+            LOG.debug("The undecodable transaction state of {} was not replaced", address.key(), e);
+        }
+    }
+
+    /// Null if the table has been dropped, and no other table depends on this register.
+    private @Nullable String keyspaceOf(Suspect suspect) {
+        ReplicatedTable table =
+                services.environment().tables().apply(suspect.register().key().table());
+        if (table != null) {
+            return table.keyspace();
+        }
+        return suspect.holders().isEmpty() ? null : suspect.holders().getFirst().lease().keyspace();
+    }
+
+    private void writeLocally(ByteWriter mutation) {
+        ByteWriter payload = WritePayload.begin(false);
+        WritePayload.add(payload, PaxosStateRow.table(), mutation.array(), 0, mutation.length());
+        services.calls()
+                .writeHere(
+                        payload.toArray(),
+                        WriteOrigin.CLIENT,
+                        new WriteCallback() {
+                            @Override
+                            public void applied() {
+                                // nobody waits for it
+                            }
+
+                            @Override
+                            public void failed(Throwable failure) {
+                                warn("a write to system.paxos", failure);
+                            }
+                        });
+    }
+
+    private void warn(String subject, Throwable failure) {
+        if (services.calls().mayLog("transaction recovery")) {
+            LOG.warn(
+                    "Recovery of unfinished transactions failed for {}: {}; it will be retried",
+                    subject,
+                    failure.getMessage(),
+                    failure instanceof CqlException ? null : failure);
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
+
+/// The state of a transaction's partitions before its writes. Valid during one [Transaction#evaluate].
+public interface Snapshot {
+    /// Opens a read of participants. Its cursors may block. It must be closed before the next call of either method.
+    RowAccess open(ReadCommand command);
+
+    /// The write timestamp for all mutations. It is later than the coordinator's clock, than every earlier transaction
+    /// on the participants, and than the cells and tombstones in their [Participant#rows].
+    ///
+    /// @param latestRead the latest timestamp of other data that the writes must supersede; 0 for none
+    long timestamp(long latestRead);
+}

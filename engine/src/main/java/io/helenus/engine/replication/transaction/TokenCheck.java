@@ -1,0 +1,90 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.gossip.ring.Murmur3Token;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/// Maps a request token to the registers that store its [Receipt]: those of a partition without rows whose key is the
+/// token's hash. The hash includes the table's incarnation, so a receipt ends with it. Immutable.
+final class TokenCheck {
+    private static final Duration RETENTION = Duration.ofMinutes(10);
+
+    private static final Comparator<ReplicatedTable> BY_NAME =
+            Comparator.comparing(ReplicatedTable::keyspace)
+                    .thenComparing(table -> table.store().name().table());
+
+    private final Map<PaxosKey, Participant> participants = new TreeMap<>();
+    private final byte[] fingerprint;
+
+    /// @param tables of the transaction; at least one
+    /// @param isInEachTable whether each table gets the receipt, so that it outlives any of them. Otherwise the first
+    ///     one by name does
+    TokenCheck(RequestToken token, Collection<ReplicatedTable> tables, boolean isInEachTable) {
+        byte[] hash = sha256(token.token());
+        for (ReplicatedTable table :
+                isInEachTable ? tables : List.of(Collections.min(tables, BY_NAME))) {
+            Participant participant =
+                    new Participant(table, partition(hash, table.incarnation()), null);
+            participants.put(Member.keyOf(participant), participant);
+        }
+        fingerprint = sha256(token.request());
+    }
+
+    private static byte[] partition(byte[] hash, long incarnation) {
+        byte[] key =
+                incarnation == 0
+                        ? hash
+                        : sha256(
+                                new ByteWriter().writeBytes(hash).writeLong(incarnation).toArray());
+        ByteWriter partition = new ByteWriter();
+        RowKeys.writePartition(partition, Murmur3Token.of(key, 0, key.length), key, 0, key.length);
+        return partition.toArray();
+    }
+
+    private static byte[] sha256(byte[] bytes) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("Every JDK has SHA-256", e);
+        }
+    }
+
+    Collection<Participant> participants() {
+        return participants.values();
+    }
+
+    boolean isOf(PaxosKey key) {
+        return participants.containsKey(key);
+    }
+
+    Receipt receipt(byte[] result, long nowMicros) {
+        return new Receipt(
+                fingerprint, result, nowMicros + TimeUnit.MICROSECONDS.convert(RETENTION));
+    }
+
+    /// The result for a retry.
+    ///
+    /// @throws CqlException if the receipt is for another request
+    TransactionResult replay(Receipt receipt) {
+        if (!Arrays.equals(receipt.fingerprint(), fingerprint)) {
+            throw CqlException.invalid(
+                    "The request token was used in the last %d minutes for another statement or other values, or with another UNMASK permission"
+                            .formatted(RETENTION.toMinutes()));
+        }
+        return new TransactionResult(receipt.result(), true);
+    }
+}

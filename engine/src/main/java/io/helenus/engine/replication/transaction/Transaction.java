@@ -1,0 +1,29 @@
+package io.helenus.engine.replication.transaction;
+
+import io.helenus.engine.replication.write.MutationBatch;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// A statement as [Transactions] executes it. All methods are called on the thread of that call.
+public interface Transaction {
+    /// The result of one evaluation.
+    ///
+    /// @param result for the client; stored if there is a request token
+    /// @param writes at most one mutation for each participant, valid until the next evaluation; null for none
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Evaluation(byte[] result, @Nullable MutationBatch writes) {}
+
+    /// Every partition that may be read or written, in any order. Of duplicates, the first with rows counts.
+    List<Participant> participants();
+
+    /// Whether no evaluation writes. Such a transaction takes no locks unless it meets a writer.
+    boolean isReadOnly();
+
+    default @Nullable RequestToken token() {
+        return null;
+    }
+
+    /// Reads, checks the conditions and encodes the writes, without side effects. It is called again after a conflict,
+    /// and may block. An exception aborts the transaction and reaches the caller.
+    Evaluation evaluate(Snapshot snapshot);
+}

@@ -1,0 +1,124 @@
+/// Strictly serializable transactions over the partitions of tables with `transactional_mode = 'full'`. The protocol is
+/// two-phase locking with a two-phase commit, in which every step is a Paxos decision on one partition's register
+/// ([io.helenus.engine.replication.paxos]). Safety does not depend on clocks, and no node has a special role.
+///
+/// The query layer calls [io.helenus.engine.replication.transaction.Transactions#execute] for `BEGIN TRANSACTION`, and for every
+/// ordinary write and read by partition key of such a table. Consistency levels do not apply: each step uses a quorum of
+/// all replicas of its partition.
+///
+/// | class | job |
+/// |---|---|
+/// | `Transactions` | the entry point: queues, runs attempts, applies and cleans up |
+/// | `Transaction`, `Participant`, `Snapshot`, `RequestToken`, `TransactionResult` | the interface to the query layer |
+/// | `PartitionRead` | an ordinary read as a transaction |
+/// | `TransactionPlan`, `Member` | the participants in lock order; limits |
+/// | `Attempt` | locks and commits |
+/// | `AttemptChanges` | gives the writes one time in their change feeds, and holds the horizons below it ([io.helenus.engine.replication.changefeed.horizon]) |
+/// | `Completion` | confirms, applies, unlocks, removes the commit record, and aborts |
+/// | `ConflictWait`, `LocalQueue` | waiting for other coordinators, and for this one's earlier transactions |
+/// | `OptimisticRead` | a read-only transaction without locks |
+/// | `TransactionSnapshot` | the reads and the write timestamp of an evaluation |
+/// | `TokenCheck`, `Receipt` | request tokens |
+/// | `RecoverySweep` | finds what dead coordinators have left on this replica |
+/// | `PartitionState`, `Holder`, `TableHome`, `PartitionAddress`, `AttemptId`, `PartitionStateCodec` | a register's value and its format |
+/// | `TransactionServices`, `TransactionStatistics` | shared dependencies; metrics |
+///
+/// # An attempt
+///
+/// The partitions are sorted by key, and the last one is the *home*.
+///
+/// 1. **Lock** the other partitions, concurrently. Each lock names the attempt and its home. The promises carry the rows.
+/// 2. **Commit** with one decision on the home. It requires that the home is free and its *fence* below the attempt's
+///    number. The coordinator evaluates the statement, and proposes the home's mutation together with a *commit record*
+///    that holds all other mutations. Acceptance by a quorum is the commit point.
+/// 3. **Apply**, concurrently: one decision writes a partition's mutation and removes its lock. Then the client gets its
+///    response.
+/// 4. **Remove** the commit record, in the background.
+///
+/// That makes 2n decisions for n partitions, in three sequential steps before the response. A single partition needs only
+/// step 2. An attempt that writes nothing leaves no record and just unlocks.
+///
+/// A read-only transaction first tries without locks. It reads all registers with the rows, and then the registers again.
+/// If none was locked and no commit count has changed, it has a snapshot after two round trips and no write.
+///
+/// # Conflicts
+///
+/// A coordinator queues its own transactions for each partition in the order of arrival. Among coordinators, a waiting
+/// transaction polls the partition and so claims it with its start time; acceptors refuse younger ones meanwhile. A
+/// transaction waits for a partition only while it holds none that sorts later, so there is no deadlock.
+///
+/// # Recovery
+///
+/// A lock or record has a *lease* of one second plus 20 ms per partition. A transaction that has waited that long for it
+/// recovers it. So does each acceptor, which checks every register a second after its last proposal. After a restart, after a
+/// ring change and once an hour, a node that has ever had a transactional table scans `system.paxos` for registers to check.
+///
+/// Recovery makes a decision on the home. If the attempt's record is there, it takes steps 3 and 4. Otherwise it raises the
+/// fence to the attempt's number, and removes the lock. A live coordinator that finds itself fenced starts a new attempt
+/// with twice the lease, up to five seconds.
+///
+/// A coordinator that has not learned whether its commit was accepted repeats the decision. If the register is unchanged, it
+/// proposes the same value. Otherwise the nonces of the last eight commits tell it the outcome. The client gets
+/// `CAS_WRITE_UNKNOWN` only if these do not reach back far enough, or the home's quorum is lost.
+///
+/// A register that a replica cannot decode is reported once, and committed again from another replica's copy.
+///
+/// # Several tables
+///
+/// `DROP`, `TRUNCATE` and a restore end a table's incarnation at any time, and its registers may be lost with it. So each
+/// table of a transaction stores the outcome itself, in its *table home*: its last partition in lock order. Locks and
+/// records list these with the incarnations, the attempt's home first.
+///
+/// - Between steps 2 and 3, the coordinator **confirms** the commit in the other written tables, one after another. One
+///   decision replaces the table home's lock with its mutation and a copy of the record. Only then is the commit *final*: no
+///   other partition is written, no read by key sees the homes, and the client gets no acknowledgement before.
+/// - Recovery visits the table homes in the same order. From the first record that it finds, it continues like the
+///   coordinator. In a home without one, it raises the fence and removes the lock, so the commit cannot pass it later.
+/// - Both skip an ended incarnation, although recovery uses a committed record that it can still read there. Storage
+///   discards the mutations of an ended incarnation by their schema epoch.
+///
+/// A table home changes from locked to committed or aborted once, and every node passes it before the later homes and
+/// all other partitions. So if any written table survives, all nodes leave its home with the same outcome.
+///
+/// Below feature level 6 there are no table homes. The record in a dropped table then still serves the other tables, but
+/// is lost with its keyspace; a truncation is recognised by its time.
+///
+/// # Invariants
+///
+/// - A lock is removed only by applying its attempt's record, after the attempt is fenced, or by its coordinator when that
+///   will not commit with it. So all locks are held at the commit point, which lies between request and response.
+/// - A record is removed only after every apply has been committed to a quorum. A lock without a record therefore belongs
+///   to an attempt that has not committed.
+/// - A partition's write timestamps increase in the order of its transactions.
+/// - A held register has no TTL. A free one expires with the partition's Paxos state, and moves with it between nodes.
+///
+/// # Request tokens
+///
+/// A token adds a participant without rows to each table, whose key is a hash of the token and the table's incarnation.
+/// The transaction's write to it is a receipt with the result. A retry finds a receipt, or waits for the lock of the
+/// original. With several tables these participants are locked first, so a receipt exists only after a final commit.
+/// Below feature level 6, only the first table by name has one.
+///
+/// # The format of a register
+///
+/// Integers are big-endian; `bytes` is a u32 length and the bytes; text is UTF-8.
+///
+/// | part | fields |
+/// |---|---|
+/// | state | u8 version (2 with table homes, otherwise 1) · i64 timestamp · i64 fence · i64 commits · u8 count · i64 nonces · receipt · holder · table homes |
+/// | table homes | only in version 2: u32 count · for each: address · i64 incarnation |
+/// | receipt | u8 0 for none, or 1 · bytes fingerprint · bytes result · i64 expiry in µs; or 2 for the same as the record's first |
+/// | holder | u8 0 for none; 1 · lease · address of the home, for a lock; 2 · lease · record |
+/// | lease | i64 attempt number · i64 nonce · bytes keyspace · i64 metadata epoch · u32 milliseconds |
+/// | record | i64 timestamp · i64 commit time in µs · u32 count · for each: address · bytes mutation · receipt |
+/// | address | bytes keyspace · 16 table id · bytes partition (token, length and key) |
+///
+/// # Threads
+///
+/// A transaction blocks the virtual thread of its request, which drives all its Paxos requests; cleanup and recovery have
+/// virtual threads of their own. Every wait ends at the transaction's deadline, three times `cas_contention_timeout`, or
+/// when the node closes.
+@NullMarked
+package io.helenus.engine.replication.transaction;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package io.helenus.engine.replication.view;
+
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.ElementView;
+import io.helenus.sstable.model.RowReconciler;
+import io.helenus.sstable.model.RowView;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The stored content of a base table row, or the content that is about to be written to it. Not thread-safe.
+public final class BaseRow {
+    /// An element of a multi-cell column, or the deletion of all that it had.
+    ///
+    /// @param suffix what its key has after the row's position: the column's number and the path
+    /// @param value as [io.helenus.sstable.model] says
+    @SuppressWarnings("ArrayRecordComponent")
+    public // nobody compares them
+    record Element(byte[] suffix, byte[] value) {
+        public int column() {
+            return ByteWriter.getUnsignedShort(suffix, 0);
+        }
+    }
+
+    public final byte[] position;
+    public byte @Nullable [] entry; // of the row itself; null if it has only elements
+    public final List<Element> elements = new ArrayList<>(0);
+
+    /// The suffix of the first stored element that was not read; null if there is none.
+    byte @Nullable [] nextElement;
+
+    /// Of a range that the row is in.
+    public Deletion deletion = Deletion.NONE;
+
+    /// @param position what follows the partition in its key
+    public BaseRow(byte[] position) {
+        this.position = position;
+    }
+
+    /// Whether more elements are stored than the reader's limit let it read.
+    public boolean isPartial() {
+        return nextElement != null;
+    }
+
+    /// The position that follows this row and its elements.
+    byte[] end() {
+        byte[] after = position.clone();
+        after[after.length - 1]++;
+        return after;
+    }
+
+    /// Approximate size of the entry and the elements.
+    int bytes() {
+        byte[] known = entry;
+        int bytes = position.length + (known == null ? 0 : known.length);
+        for (Element each : elements) {
+            bytes += each.suffix().length + each.value().length;
+        }
+        return bytes;
+    }
+
+    /// The oldest timestamp in the row's entry and elements; [Long#MAX_VALUE] if it has neither.
+    long oldestTimestamp(RowView row, ElementView element) {
+        long oldest = Long.MAX_VALUE;
+        byte[] known = entry;
+        if (known != null) {
+            row.wrap(known, 0, known.length);
+            oldest = row.hasLiveness() ? row.timestamp() : oldest;
+            oldest = row.hasDeletion() ? Math.min(oldest, row.deletionTimestamp()) : oldest;
+            while (row.nextCell()) {
+                oldest = Math.min(oldest, row.cell().timestamp());
+            }
+        }
+        for (Element each : elements) {
+            element.wrap(each.value(), 0, each.value().length);
+            long timestamp =
+                    element.isColumnDeletion() ? element.timestamp() : element.cell().timestamp();
+            oldest = Math.min(oldest, timestamp);
+        }
+        return oldest;
+    }
+
+    /// Up to when multi-cell columns were deleted as a whole, by their numbers.
+    public Map<Integer, Long> deletedColumns() {
+        Map<Integer, Long> deleted = new HashMap<>();
+        ElementView element = new ElementView();
+        for (Element each : elements) {
+            if (element.wrap(each.value(), 0, each.value().length).isColumnDeletion()) {
+                deleted.merge(each.column(), element.timestamp(), Math::max);
+            }
+        }
+        return deleted;
+    }
+
+    /// Takes a row entry in addition to what there is.
+    void add(byte[] more, RowReconciler reconciler) {
+        byte[] known = entry;
+        if (known == null) {
+            entry = more;
+            return;
+        }
+        ByteWriter merged = new ByteWriter(known.length + more.length);
+        reconciler.merge(known, 0, known.length, more, 0, more.length, merged);
+        entry = merged.toArray();
+    }
+}

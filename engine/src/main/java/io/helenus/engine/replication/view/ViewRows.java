@@ -1,0 +1,201 @@
+package io.helenus.engine.replication.view;
+
+import io.helenus.sstable.model.RowReconciler;
+import io.helenus.sstable.model.RowView;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/// Computes the view updates for a change to one base row. They depend only on the previous row and the change, and may
+/// be applied in any order and more than once (see the package). Reusable; not thread-safe.
+public final class ViewRows {
+    /// How far the elements of a base row have been copied to its new view row.
+    ///
+    /// @param from suffix of the next element
+    /// @param staleUpTo see [StaleViewRows.Found]; empty if no cell of the view row may be deleted
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Move(ViewKey place, byte[] from, OptionalLong staleUpTo) {}
+
+    private final ViewMapping mapping;
+    private final @Nullable StaleViewRows stale;
+    private final BaseKey key;
+    private final ViewRowWriter writer;
+    private final RowView row = new RowView();
+
+    /// Without looking at stored view rows.
+    public ViewRows(ViewMapping mapping, BaseKey key) {
+        this(mapping, key, null);
+    }
+
+    /// @param key has the partition that the rows are in
+    ViewRows(ViewMapping mapping, BaseKey key, @Nullable StaleViewRows stale) {
+        this.stale = stale;
+        this.mapping = mapping;
+        this.key = key;
+        writer = new ViewRowWriter(mapping);
+    }
+
+    /// Writes the view updates of a stored base row, as if all of it were written now.
+    public void add(BaseRow stored, long nowSeconds, ViewWrites out) {
+        BaseRow nothing = new BaseRow(stored.position);
+        Move _ = change(RowChange.of(nothing, stored, new RowReconciler()), nowSeconds, out);
+    }
+
+    /// Continues [#add] with more of the row's elements.
+    void addElements(BaseRow stored, ViewWrites out) {
+        key.atRow(stored);
+        ViewKey place =
+                mapping.isDecided()
+                        ? place(DecidingCell.of(stored.entry, mapping.deciding(), row))
+                        : mapping.key(key, null);
+        if (place != null) {
+            writer.at(place, out).elements(stored.elements, stored.deletion);
+        }
+    }
+
+    /// Writes only the removal from a view key that a redundant write names, but that is superseded here. Other base replicas
+    /// may have applied that key.
+    void removeSuperseded(RowChange write, long nowSeconds, ViewWrites out) {
+        if (mapping.isDecided()) {
+            byte[] after = write.after();
+            key.atRow(
+                    write.change().position,
+                    after == null ? null : row.wrap(after, 0, after.length));
+            DecidingCell is = DecidingCell.of(after, mapping.deciding(), row);
+            DecidingCell written = DecidingCell.of(write.change().entry, mapping.deciding(), row);
+            leave(written, is, after, write.deletion(), nowSeconds, out);
+        }
+    }
+
+    /// @param nowSeconds the deletion time of view rows that the write removes
+    /// @return null, or what [#resume] has to continue
+    @Nullable Move change(RowChange write, long nowSeconds, ViewWrites out) {
+        BaseRow old = write.old();
+        BaseRow change = write.change();
+        Deletion all = write.deletion();
+        byte[] added = write.added();
+        byte[] after = write.after();
+        key.atRow(change.position, after == null ? null : row.wrap(after, 0, after.length));
+        if (!mapping.isDecided()) {
+            ViewKey place = mapping.key(key, null);
+            if (place != null) {
+                writer.at(place, out).deleted(change.deletion).write(added, null, false);
+                writer.elements(change.elements, old.deletion);
+            }
+            return null;
+        }
+        int decider = mapping.deciding();
+        DecidingCell was = DecidingCell.of(old.entry, decider, row);
+        DecidingCell is = DecidingCell.of(after, decider, row);
+        DecidingCell told = DecidingCell.of(change.entry, decider, row);
+        leave(was, is, after, all, nowSeconds, out);
+        leave(told, is, after, all, nowSeconds, out);
+        ViewKey place = place(is);
+        if (place == null || is == null) {
+            return null;
+        }
+        writer.at(place, out);
+        if (was != null && is.isSame(was)) {
+            boolean hasElements = writer.hasElements(change.elements, old.deletion);
+            writer.deleted(change.deletion).write(added, is, hasElements);
+            writer.elements(change.elements, old.deletion);
+            return null;
+        }
+        writer.elements(change.elements, all);
+        StaleViewRows.Found left = stale == null ? null : stale.find(mapping, place);
+        if (left != null) {
+            writer.cleanCells(left, after, (int) nowSeconds);
+        }
+        return copy(write, place, old, left, nowSeconds);
+    }
+
+    /// Copies the next elements of a row that is too large for one [#change].
+    ///
+    /// @param stored the base row's elements from [Move#from] on
+    /// @return null, or what is left
+    @Nullable Move resume(
+            Move move, RowChange write, BaseRow stored, long nowSeconds, ViewWrites out) {
+        writer.at(move.place(), out);
+        StaleViewRows.Found left =
+                stale == null || move.staleUpTo().isEmpty()
+                        ? null
+                        : stale.resume(
+                                mapping, move.place(), move.from(), move.staleUpTo().getAsLong());
+        return copy(write, move.place(), stored, left, nowSeconds);
+    }
+
+    /// Copies the elements as far as both rows were read. The entry with the match marker comes last: until then the view
+    /// row is dead, so nobody sees half a collection, and a replay after a crash still finds its stale elements.
+    private @Nullable Move copy(
+            RowChange write,
+            ViewKey place,
+            BaseRow stored,
+            StaleViewRows.@Nullable Found left,
+            long nowSeconds) {
+        byte[] end =
+                mapping.hasElements()
+                        ? first(stored.nextElement, left == null ? null : left.row().nextElement)
+                        : null;
+        if (end == null) {
+            DecidingCell is = DecidingCell.of(write.after(), mapping.deciding(), row);
+            writer.deleted(write.deletion()).write(write.after(), is, true);
+        }
+        writer.elements(before(end, stored), write.deletion());
+        if (left != null) {
+            writer.cleanElements(
+                    before(end, left.row()),
+                    left.newestTimestamp(),
+                    stored.elements,
+                    write.change().elements,
+                    (int) nowSeconds);
+        }
+        return end == null
+                ? null
+                : new Move(
+                        place,
+                        end,
+                        left == null
+                                ? OptionalLong.empty()
+                                : OptionalLong.of(left.newestTimestamp()));
+    }
+
+    private static byte @Nullable [] first(byte @Nullable [] one, byte @Nullable [] other) {
+        return one == null || (other != null && Arrays.compareUnsigned(other, one) < 0)
+                ? other
+                : one;
+    }
+
+    private static List<BaseRow.Element> before(byte @Nullable [] end, BaseRow stored) {
+        return end == null
+                ? stored.elements
+                : stored.elements.stream()
+                        .filter(each -> Arrays.compareUnsigned(each.suffix(), end) < 0)
+                        .toList();
+    }
+
+    /// Tells a row of the view that the base row is not there, if it would be by this cell. So it is told, too, of cells
+    /// that come too late: other replicas may have seen them in time.
+    private void leave(
+            @Nullable DecidingCell was,
+            @Nullable DecidingCell is,
+            byte @Nullable [] after,
+            Deletion deletion,
+            long nowSeconds,
+            ViewWrites out) {
+        if (was == null || was.value() == null) {
+            return;
+        }
+        boolean isThere = is != null && Arrays.equals(is.value(), was.value());
+        ViewKey place = isThere ? null : place(was);
+        if (place != null) {
+            writer.at(place, out).deleted(deletion).leave(was, is, after, nowSeconds);
+        }
+    }
+
+    private @Nullable ViewKey place(@Nullable DecidingCell decider) {
+        return decider == null || decider.value() == null
+                ? null
+                : mapping.key(key, decider.value());
+    }
+}

@@ -1,0 +1,45 @@
+/// Computes materialized view updates: the mutations of a view that result from a write to its base table. This package
+/// reads the local base table and knows nothing of commit logs or other nodes. `update` applies and sends the updates,
+/// `build` fills a new view from existing rows, and `check` compares a view with its base table.
+///
+/// `TableViews` is attached to the base table's storage ([io.helenus.engine.storage.AttachedViews]). The write path calls it
+/// on any thread, under the partition lock.
+///
+/// | class | job |
+/// |---|---|
+/// | `TableViews`, `ViewMapping` | the views of one table, and how base rows map to the rows of one view |
+/// | `ViewChanges`, `ExistingRows` | compute the updates for new writes, and for existing rows |
+/// | `PartitionChange`, `RowChange` | a base write, by partition and by row |
+/// | `BaseRows`, `BaseRow`, `BaseKey` | read and hold stored base rows, tombstones included |
+/// | `ViewRows`, `ViewRowWriter`, `ViewWrites` | derive, encode and collect the updates |
+/// | `DecidingCell` | the base cell whose value is part of a view's key |
+/// | `StaleViewRows` | finds obsolete cells in a view row that becomes live again |
+/// | `ViewUpdateSize` | estimates the size of the updates without reading |
+///
+/// # Why updates can be applied in any order
+///
+/// A view row holds the base row's cells and tombstones unchanged, with their timestamps and expiry times, and both tables
+/// reconcile them by the same rules. After any subset of the updates, in any order and with duplicates, the view row
+/// therefore shows what the base row shows after the same subset of writes.
+///
+/// Whether the view row is live depends on the view's primary key ([io.helenus.engine.schema.HiddenCells]):
+///
+/// - **Only base key columns.** A base row always maps to the same view row, which is live while the base row is, through
+///   its liveness marker or any cell. The view therefore also stores the unselected cells, without their values.
+/// - **One regular column as well.** The base row maps to another view row whenever that column changes. Each of these view
+///   rows stores the column's latest cell: as a *match marker* if the value equals the one in the view row's key, otherwise
+///   as a tombstone or another marker. Markers reconcile as the cell does in the base table. A view row without the match
+///   marker is dead whatever else it holds, and every update of a live row includes the cell. When a base row moves to a
+///   view row, or back to one, all its cells are written.
+///
+/// The one exception deletes cells that a returning row no longer has. It depends on what this replica has seen, so
+/// `StaleViewRows` restricts it to cells that are provably deleted.
+///
+/// A collection may be larger than the heap. `BaseRows` reads its elements in chunks, and a move or a build copies one chunk
+/// at a time.
+///
+/// A view's `WHERE` clause filters on the base table's key, so a row either always or never matches it.
+@NullMarked
+package io.helenus.engine.replication.view;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,413 @@
+package io.helenus.engine.replication.view.update;
+
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.replication.batchlog.BatchIds;
+import io.helenus.engine.replication.batchlog.Batchlog;
+import io.helenus.engine.replication.replica.PartitionLocks;
+import io.helenus.engine.replication.replica.PartitionLocks.Turn;
+import io.helenus.engine.replication.replica.ViewMaintenance;
+import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
+import io.helenus.engine.replication.request.CoordinatorEnvironment;
+import io.helenus.engine.replication.view.update.ViewUpdateSender.Sending;
+import io.helenus.engine.storage.AttachedViews;
+import io.helenus.engine.storage.ReadContext;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.WriteOutcome;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.file.ReadMode;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.RowKeys;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Applies writes to tables that have materialized views. It computes the view updates under the partition locks and
+/// writes them in the same commit log record as the base write, so a crash keeps both or neither.
+///
+/// These locks are separate from the partition locks of LWTs and counters. The lock order is fixed: a holder of one of
+/// those may wait for one of these, never the reverse. Any thread.
+public final class BaseTableWriter implements ViewMaintenance {
+    private static final Logger LOG = LoggerFactory.getLogger(BaseTableWriter.class);
+    private static final int MICROS = 1_000_000;
+
+    private final StorageEngine storage;
+    private final PartitionLocks queues;
+    private final PartitionLocks memory;
+    private final Executor executor;
+    private final LongSupplier wallMicros;
+    private final Queue<ReadContext> idle = new ConcurrentLinkedQueue<>();
+    private LargeBaseWrite.Place place; // set before the first write
+
+    /// To be told before the first write where the rows of followers are.
+    @SuppressWarnings("NullAway.Init")
+    public // who knows the replicas writes by way of this
+    BaseTableWriter(StorageEngine storage, CoordinatorEnvironment environment) {
+        this.storage = storage;
+        executor = environment.queued();
+        wallMicros = environment.wallMicros();
+        queues = environment.newLocks(environment.timeouts().write());
+        memory = environment.newLocks(environment.timeouts().write());
+    }
+
+    public void passTo(ViewUpdateSender replicas, Batchlog batchlog, BatchIds ids) {
+        place = new LargeBaseWrite.Place(storage, replicas, batchlog, ids, executor, memory);
+    }
+
+    @Override
+    public WriteOutcome write(WriteBatch batch, boolean forced, WriteCallback later) {
+        long[] tokens = tokens(batch);
+        Turn turn = queues.tryEnter(tokens);
+        if (turn == null) {
+            WriteBatch copy = batch.copy();
+            queues.enter(
+                    come -> new Waiting(copy, forced, new InTurn(come, later)).run(),
+                    later::isExpired,
+                    later::failed,
+                    tokens);
+            return WriteOutcome.LATER;
+        }
+        boolean isOver = true;
+        try {
+            WriteOutcome outcome = write(batch, forced, ReadMode.CACHED, new InTurn(turn, later));
+            isOver = outcome == WriteOutcome.APPLIED;
+            return outcome;
+        } catch (BlockNotCachedException _) { // nothing was written
+            isOver = false;
+            executor.execute(new Waiting(batch.copy(), forced, new InTurn(turn, later)));
+            return WriteOutcome.LATER;
+        } finally {
+            if (isOver) {
+                turn.end();
+            }
+        }
+    }
+
+    /// Takes all rows of a table away, and of those that follow it, between two writes. The table goes first, with a note of
+    /// the others: if the process ends in between, its next start truncates these, too.
+    @Override
+    public CompletionStage<?> truncate(TableStore table) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        queues.enterAll(turn -> {
+            Callbacks.whenComplete(
+                    truncateAll(table),
+                    (_, failure) -> {
+                        turn.end(); // until now the rows could still be read
+                        boolean _ =
+                                failure == null
+                                        ? done.complete(null)
+                                        : done.completeExceptionally(failure);
+                    });
+        });
+        return done;
+    }
+
+    private CompletionStage<Void> truncateAll(TableStore table) {
+        try {
+            AttachedViews followers = table.followers();
+            List<UUID> ids = followers == null ? List.of() : followers.tables();
+            return table.truncate(ids)
+                    .thenCompose(_ -> truncate(ids))
+                    .thenRunAsync(() -> endTruncations(table), executor);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private CompletableFuture<Void> truncate(List<UUID> followers) {
+        List<CompletableFuture<Void>> all = new ArrayList<>();
+        for (UUID id : followers) {
+            TableStore follower = storage.table(id);
+            if (follower != null) {
+                all.add(follower.truncate());
+            }
+        }
+        return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+    }
+
+    private static void endTruncations(TableStore table) {
+        try {
+            table.endTruncations();
+        } catch (IOException e) {
+            LOG.warn(
+                    "Cannot record the end of the truncation of table {}; its views are truncated and rebuilt at the next start",
+                    table,
+                    e);
+        }
+    }
+
+    /// Tells a follower of the next rows that its table has already.
+    ///
+    /// @param from key of the first row, or what it begins with
+    /// @return what it has been told, once that is written here
+    public CompletionStage<AttachedViews.Existing> tell(
+            TableStore table, UUID follower, byte[] from, long schemaEpoch) {
+        Telling telling = new Telling(table, follower, from, schemaEpoch);
+        // Nobody truncates the table in anybody's turn.
+        queues.enter(telling::begin, RowKeys.token(Arrays.copyOf(from, RowKeys.TOKEN_BYTES), 0));
+        return telling.done;
+    }
+
+    private final class Telling {
+        private final TableStore table;
+        private final UUID follower;
+        private final byte[] from;
+        private final long schemaEpoch;
+        private final CompletableFuture<AttachedViews.Existing> done = new CompletableFuture<>();
+
+        Telling(TableStore table, UUID follower, byte[] from, long schemaEpoch) {
+            this.table = table;
+            this.follower = follower;
+            this.from = from;
+            this.schemaEpoch = schemaEpoch;
+        }
+
+        void begin(Turn turn) {
+            if (!storage.mayWrite()) {
+                storage.whenMayWrite(() -> executor.execute(() -> begin(turn)));
+                return;
+            }
+            try {
+                AttachedViews.Existing existing = existing();
+                List<AttachedViews.Write> updates =
+                        place.replicas().ofReplicatedRows(table, existing.writes());
+                new ViewUpdateWriter(place, updates, new InTurn(turn, new Told(done, existing)))
+                        .begin();
+            } catch (RuntimeException e) {
+                turn.end();
+                done.completeExceptionally(e);
+            }
+        }
+
+        private AttachedViews.Existing existing() {
+            AttachedViews followers = table.followers();
+            if (followers == null) {
+                return new AttachedViews.Existing(List.of(), 0, null);
+            }
+            long now = wallMicros.getAsLong() / MICROS;
+            ReadContext known = idle.poll();
+            ReadContext context = known == null ? storage.newReadContext() : known;
+            try {
+                return followers.existing(table, follower, from, context, schemaEpoch, now);
+            } finally {
+                idle.add(context);
+            }
+        }
+    }
+
+    private record Told(
+            CompletableFuture<AttachedViews.Existing> done, AttachedViews.Existing existing)
+            implements WriteCallback {
+        @Override
+        public void applied() {
+            done.complete(existing);
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            done.completeExceptionally(failure);
+        }
+    }
+
+    private static long[] tokens(WriteBatch batch) {
+        long[] tokens = new long[batch.count()];
+        for (int i = 0; i < tokens.length; i++) {
+            byte[] array = batch.array(i);
+            int partition = MutationReader.partitionOffset(array, batch.offset(i), batch.length(i));
+            tokens[i] = RowKeys.token(array, partition);
+        }
+        return tokens;
+    }
+
+    /// Ends a turn with the write.
+    record InTurn(Turn turn, WriteCallback callback) implements WriteCallback {
+        @Override
+        public void applied() {
+            turn.end();
+            callback.applied();
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            turn.end();
+            callback.failed(failure);
+        }
+
+        @Override
+        public boolean isExpired() {
+            return callback.isExpired();
+        }
+    }
+
+    /// A write that had to wait, and whose turn it is.
+    private final class Waiting implements Runnable {
+        private final WriteBatch batch;
+        private final boolean forced;
+        private final WriteCallback end;
+
+        Waiting(WriteBatch batch, boolean forced, WriteCallback end) {
+            this.batch = batch;
+            this.forced = forced;
+            this.end = end;
+        }
+
+        @Override
+        public void run() {
+            if (end.isExpired()) {
+                end.failed(RequestDroppedException.expired());
+                return;
+            }
+            if (!storage.mayWrite()) {
+                storage.whenMayWrite(() -> executor.execute(this));
+                return;
+            }
+            WriteOutcome outcome;
+            try {
+                outcome = write(batch, forced, ReadMode.FILL, end);
+            } catch (RuntimeException e) {
+                end.failed(e);
+                return;
+            }
+            if (outcome == WriteOutcome.APPLIED) {
+                end.applied();
+            }
+        }
+    }
+
+    private WriteOutcome write(
+            WriteBatch batch, boolean forced, ReadMode mode, WriteCallback later) {
+        while (true) {
+            WriteBatch all = new WriteBatch();
+            List<AttachedViews.Changes> changes = begin(batch, all);
+            List<AttachedViews.Write> follow = next(changes, mode);
+            if (!changes.isEmpty() || bytes(follow) > AttachedViews.PART_BYTES_MAX) {
+                return writeInParts(batch, forced, mode, later);
+            }
+            Sending sending = place.replicas().add(follow, all);
+            if (!follow.isEmpty() && !ViewUpdateWriter.fits(all, storage)) {
+                return writeInParts(batch, forced, mode, later);
+            }
+            WriteCallback end = sending == null ? later : sending.before(later);
+            try {
+                WriteOutcome outcome =
+                        forced ? storage.writeForced(all, end) : storage.write(all, end);
+                if (sending != null && outcome == WriteOutcome.APPLIED) {
+                    sending.begin();
+                }
+                return outcome;
+            } catch (RuntimeException e) {
+                if (!all.lacksFollowing()) {
+                    throw e;
+                }
+                // A follower has come or gone: nothing was written.
+            }
+        }
+    }
+
+    /// Computes the view updates anew, so that none of them stays in memory while the write waits.
+    private WriteOutcome writeInParts(
+            WriteBatch batch, boolean forced, ReadMode mode, WriteCallback later) {
+        if (mode == ReadMode.CACHED) {
+            throw BlockNotCachedException.INSTANCE; // it takes too long for an event loop
+        }
+        WriteBatch base = new WriteBatch();
+        Source source = new Source(batch, forced, begin(batch, base), later);
+        new LargeBaseWrite(place, base, forced, source, later).begin();
+        return WriteOutcome.LATER;
+    }
+
+    /// Begins to find out what follows.
+    ///
+    /// @param all gets the batch, and who was asked
+    private List<AttachedViews.Changes> begin(WriteBatch batch, WriteBatch all) {
+        Set<TableStore> tables = new LinkedHashSet<>();
+        for (int i = 0; i < batch.count(); i++) {
+            all.add(batch.table(i), batch.array(i), batch.offset(i), batch.length(i));
+            tables.add(batch.table(i));
+        }
+        List<AttachedViews.Changes> changes = new ArrayList<>(tables.size());
+        long now = wallMicros.getAsLong() / MICROS;
+        for (TableStore table : tables) {
+            AttachedViews followers = table.followers();
+            if (followers != null) {
+                all.follows(table, followers);
+                changes.add(followers.changes(table, batch, now, place.replicas().roles(table)));
+            }
+        }
+        return changes;
+    }
+
+    /// @param changes of which those leave that have no more
+    /// @return the next part of them
+    private List<AttachedViews.Write> next(List<AttachedViews.Changes> changes, ReadMode mode) {
+        List<AttachedViews.Write> follow = new ArrayList<>();
+        ReadContext known = idle.poll();
+        ReadContext context = known == null ? storage.newReadContext() : known;
+        try {
+            boolean isWhole = true;
+            while (isWhole && !changes.isEmpty() && bytes(follow) < AttachedViews.PART_BYTES_MAX) {
+                AttachedViews.Changes first = changes.getFirst();
+                follow.addAll(first.next(context, mode));
+                isWhole = !first.hasMore();
+                if (isWhole) {
+                    changes.removeFirst();
+                }
+            }
+        } finally {
+            idle.add(context);
+        }
+        return follow;
+    }
+
+    private static long bytes(List<AttachedViews.Write> updates) {
+        long bytes = 0;
+        for (AttachedViews.Write update : updates) {
+            bytes += update.bytes();
+        }
+        return bytes;
+    }
+
+    /// What follows from a long write, as far as that has not been found yet.
+    private final class Source implements LargeBaseWrite.Source {
+        private final WriteBatch batch;
+        private final boolean forced;
+        private final List<AttachedViews.Changes> changes;
+        private final WriteCallback end;
+
+        Source(
+                WriteBatch batch,
+                boolean forced,
+                List<AttachedViews.Changes> changes,
+                WriteCallback end) {
+            this.batch = batch;
+            this.forced = forced;
+            this.changes = changes;
+            this.end = end;
+        }
+
+        @Override
+        public @Nullable List<AttachedViews.Write> next() {
+            return changes.isEmpty() ? null : BaseTableWriter.this.next(changes, ReadMode.FILL);
+        }
+
+        @Override
+        public void restart() {
+            executor.execute(new Waiting(batch, forced, end));
+        }
+    }
+}

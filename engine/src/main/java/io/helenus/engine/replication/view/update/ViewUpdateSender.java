@@ -1,0 +1,260 @@
+package io.helenus.engine.replication.view.update;
+
+import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.RequestFailure;
+import io.helenus.engine.cluster.messaging.ResponseHandler;
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.ViewReplicaPairing;
+import io.helenus.engine.replication.batchlog.BatchIds;
+import io.helenus.engine.replication.batchlog.Batchlog;
+import io.helenus.engine.replication.batchlog.BatchlogEntry;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.storage.AttachedViews;
+import io.helenus.engine.storage.AttachedViews.ReplicaRole;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.storage.WriteBatch;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.gossip.Endpoint;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Routes view updates to the view replicas that [ViewReplicaPairing] chooses. An update for another node is stored in this
+/// node's batchlog, in the same commit log record as the base write, until that node has acknowledged it or has a hint. Any
+/// thread.
+public final class ViewUpdateSender {
+    private final StorageEngine storage;
+    private final ReplicaClient calls;
+    private final Batchlog batchlog;
+    private final Function<UUID, @Nullable ReplicatedTable> tables;
+    private final BatchIds ids;
+
+    /// @param tables by id; null for one that this node does not have
+    public ViewUpdateSender(
+            StorageEngine storage,
+            ReplicaClient calls,
+            Batchlog batchlog,
+            Function<UUID, @Nullable ReplicatedTable> tables,
+            BatchIds ids) {
+        this.storage = storage;
+        this.calls = calls;
+        this.batchlog = batchlog;
+        this.tables = tables;
+        this.ids = ids;
+    }
+
+    /// This node's role for the partitions of a base table, by token.
+    LongFunction<ReplicaRole> roles(TableStore base) {
+        ReplicatedTable table = tables.apply(base.name().id());
+        if (table == null) {
+            return _ -> ReplicaRole.OTHER;
+        }
+        KeyspaceReplicas keyspace = table.replicas();
+        if (keyspace.areHereOnly()) {
+            return _ -> ReplicaRole.ONLY;
+        }
+        return token -> keyspace.of(token).hasSelf() ? ReplicaRole.NATURAL : ReplicaRole.OTHER;
+    }
+
+    /// Drops the updates built from base rows that this node no longer replicates. Such rows remain until a cleanup and miss
+    /// later writes, so they would add view rows that no base replica ever removes.
+    List<AttachedViews.Write> ofReplicatedRows(TableStore base, List<AttachedViews.Write> updates) {
+        ReplicatedTable table = tables.apply(base.name().id());
+        if (table == null || table.replicas().areHereOnly()) {
+            return updates;
+        }
+        return updates.stream()
+                .filter(each -> isWrittenHere(table.replicas().of(each.token())))
+                .toList();
+    }
+
+    private static boolean isWrittenHere(ReplicaSet replicas) {
+        for (int i = 0; i < replicas.writes(); i++) {
+            if (replicas.write(i).isSelf()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Adds the local view updates to a batch, and a batchlog row for the remote ones.
+    ///
+    /// @return what has to be sent once the batch is written; null if nothing
+    @Nullable Sending add(List<AttachedViews.Write> writes, WriteBatch batch) {
+        long nowMicros = TimeUnit.MILLISECONDS.toMicros(calls.nowMillis());
+        Sending sending = null;
+        ReplicatedTable table = null;
+        for (AttachedViews.Write write : writes) {
+            TableStore here = storage.table(write.table());
+            if (here == null) {
+                continue; // it could not be opened, or has just been dropped
+            }
+            if (table == null || !table.id().equals(write.table())) {
+                table = tables.apply(write.table());
+            }
+            ByteWriter mutation = write.mutation();
+            ViewReplicaPairing pairing = table == null ? null : table.replicas().pairing(nowMicros);
+            if (table == null || pairing == null || pairing.layout().isAlone) {
+                batch.add(here, mutation);
+                continue;
+            }
+            int at = MutationReader.partitionOffset(mutation.array(), 0, mutation.length());
+            long token = RowKeys.token(mutation.array(), at);
+            boolean isLogged = false;
+            for (ReplicaNode node :
+                    pairing.targets(write.token(), token, write.timestamp(), nowMicros)) {
+                if (node.isSelf()) {
+                    batch.add(here, mutation);
+                    continue;
+                }
+                sending = sending == null ? new Sending(ids.next()) : sending;
+                sending.add(node, table, mutation);
+                if (!isLogged) { // batchlog replay writes it to all view replicas
+                    sending.batch.add(here, mutation);
+                    isLogged = true;
+                }
+            }
+        }
+        TableStore kept = sending == null ? null : storage.table(BatchlogEntry.table());
+        if (sending != null && kept != null) {
+            byte[] row = BatchlogEntry.keep(sending.id, sending.batch);
+            sending.batch.clear();
+            batch.add(kept, row, 1, row.length - 1);
+        }
+        return sending;
+    }
+
+    /// What is on its way to other nodes.
+    final class Sending {
+        private final UUID id;
+        private final WriteBatch batch = new WriteBatch(); // until the batchlog row is encoded
+        private final Map<ReplicaNode, ByteWriter> payloads = new LinkedHashMap<>();
+        private int graceSeconds = Integer.MAX_VALUE;
+        private int open; // guarded by this, as the next
+        private boolean isLost;
+        private @Nullable Runnable onSettled;
+
+        private Sending(UUID id) {
+            this.id = id;
+        }
+
+        private void add(ReplicaNode node, ReplicatedTable table, ByteWriter mutation) {
+            WritePayload.add(
+                    payloads.computeIfAbsent(node, _ -> WritePayload.begin(false)),
+                    table.id(),
+                    mutation.array(),
+                    0,
+                    mutation.length());
+            graceSeconds = Math.min(graceSeconds, table.graceSeconds());
+        }
+
+        /// What they follow from has been written here, and so has the row of the batchlog.
+        void begin() {
+            begin(null);
+        }
+
+        /// @param then runs when each node has acknowledged, has a hint, or is left to batchlog replay
+        void begin(@Nullable Runnable then) {
+            batchlog.keeps(id);
+            long begunMillis = calls.nowMillis();
+            synchronized (this) {
+                open = payloads.size();
+                onSettled = then;
+            }
+            payloads.forEach((node, payload) -> {
+                byte[] bytes = payload.toArray();
+                if (node.isUp()) {
+                    long timeoutNanos = calls.timeouts().write().toNanos();
+                    calls.write(
+                            node,
+                            ByteBuffer.wrap(bytes),
+                            timeoutNanos,
+                            new Answer(node, bytes, begunMillis));
+                } else {
+                    keep(node, bytes, begunMillis);
+                }
+            });
+            payloads.clear();
+        }
+
+        /// Begins as soon as that is written which has the row of the batchlog, and then says so.
+        WriteCallback before(WriteCallback callback) {
+            return new WriteCallback() {
+                @Override
+                public void applied() {
+                    begin();
+                    callback.applied();
+                }
+
+                @Override
+                public void failed(Throwable failure) {
+                    callback.failed(failure);
+                }
+            };
+        }
+
+        private void keep(ReplicaNode node, byte[] payload, long begunMillis) {
+            boolean isBeingKept =
+                    calls.keep(node, payload, begunMillis, graceSeconds, this::settled);
+            if (!isBeingKept) {
+                settled(false);
+            }
+        }
+
+        /// @param isSafe whether the node has it, or will get it; else the batchlog goes on with it
+        private void settled(boolean isSafe) {
+            boolean isWritten;
+            Runnable then;
+            synchronized (this) {
+                isLost |= !isSafe;
+                if (--open > 0) {
+                    return;
+                }
+                isWritten = !isLost;
+                then = onSettled;
+            }
+            if (isWritten) {
+                batchlog.isWritten(id);
+            }
+            if (then != null) {
+                then.run();
+            }
+        }
+
+        private final class Answer implements ResponseHandler {
+            private final ReplicaNode node;
+            private final byte[] payload;
+            private final long begunMillis;
+
+            Answer(ReplicaNode node, byte[] payload, long begunMillis) {
+                this.node = node;
+                this.payload = payload;
+                this.begunMillis = begunMillis;
+            }
+
+            @Override
+            public void onResponse(Endpoint from, Message response) {
+                settled(true);
+            }
+
+            @Override
+            public void onFailure(Endpoint from, RequestFailure failure) {
+                keep(node, payload, begunMillis);
+            }
+        }
+    }
+}

@@ -1,0 +1,22 @@
+/// The write path of tables with materialized views: applies a base write together with its view updates, and sends updates
+/// to the view replicas on other nodes. Any thread.
+///
+/// | class | job |
+/// |---|---|
+/// | `BaseTableWriter` | locks the base partitions, computes the view updates, and applies both atomically |
+/// | `ViewUpdateSender` | routes updates to the view replicas that [io.helenus.engine.cluster.placement.ViewReplicaPairing] chooses |
+/// | `LargeBaseWrite` | a base write whose view updates exceed one commit log record |
+/// | `ViewUpdateWriter` | writes large view updates part by part |
+/// | `ViewWriteLimit` | refuses a client's write that is too large together with its view updates |
+///
+/// Each base replica computes the view updates itself, for writes of every origin: clients, hints, read repair and batchlog
+/// replay. It reads the existing rows under the partition lock, and writes the base mutation and the local view updates in
+/// one commit log record, so a crash keeps both or neither. An update for another node goes into the local batchlog in that
+/// same record, and stays there until that node has acknowledged it or a hint is stored.
+///
+/// Updates that exceed one record, for example from the deletion of a large partition, are written in parts, and batchlog
+/// replay completes them after a crash. A write to a table without views pays only for one field read.
+@NullMarked
+package io.helenus.engine.replication.view.update;
+
+import org.jspecify.annotations.NullMarked;

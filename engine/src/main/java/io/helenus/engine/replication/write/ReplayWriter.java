@@ -1,0 +1,223 @@
+package io.helenus.engine.replication.write;
+
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.replication.replica.WriteOrigin;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.storage.changefeed.ChangeMark;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.sstable.model.RowKeys;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Writes replayed mutations to their current replicas: batchlog entries that their coordinators did not finish, and
+/// hints whose target no longer owns the rows. Any thread; nothing blocks.
+public final class ReplayWriter {
+    private static final UUID PAXOS_TABLE = SystemSchema.paxos().id();
+
+    private static final Logger LOG = LoggerFactory.getLogger(ReplayWriter.class);
+
+    public enum Outcome {
+        /// Every replica has it, or it is kept for those that have not, and survives a loss of power.
+        WRITTEN,
+        /// What it writes may have been deleted, and the deletion be forgotten; or its tables are gone.
+        TOO_OLD,
+        NOT_YET
+    }
+
+    private final ReplicaClient calls;
+    private final Function<UUID, @Nullable ReplicatedTable> tables;
+    private final LongSupplier wallMicros;
+
+    /// @param tables by id; null for one that is gone
+    public ReplayWriter(
+            ReplicaClient calls,
+            Function<UUID, @Nullable ReplicatedTable> tables,
+            LongSupplier wallMicros) {
+        this.calls = calls;
+        this.tables = tables;
+        this.wallMicros = wallMicros;
+    }
+
+    /// Whether a node is to have all that a payload writes, and no other one is about to take its place.
+    ///
+    /// @param payload see [WritePayload]
+    public boolean isPlaceOf(ReplicaNode node, ByteBuffer payload) {
+        boolean[] isPlace = {true};
+        WritePayload.forEach(
+                payload,
+                (id, array, offset, length) -> {
+                    ReplicatedTable table = PAXOS_TABLE.equals(id) ? null : tables.apply(id);
+                    if (table != null && !table.replicas().areHereOnly()) {
+                        isPlace[0] &= replicas(table, array, offset, length).isSettledAt(node);
+                        int mark = table.findChange(array, offset, length);
+                        if (mark != ChangeMark.NONE) {
+                            isPlace[0] &=
+                                    table.replicas()
+                                            .of(ChangeMark.stream(array, mark))
+                                            .isSettledAt(node);
+                        }
+                    }
+                });
+        return isPlace[0];
+    }
+
+    /// For how long a payload may still be written: later, what it writes may have been deleted, and the deletion be
+    /// forgotten.
+    public int secondsLeft(ByteBuffer payload, long begunMicros) {
+        int[] least = {Integer.MAX_VALUE};
+        WritePayload.forEach(
+                payload,
+                (id, _, _, _) -> {
+                    ReplicatedTable table = PAXOS_TABLE.equals(id) ? null : tables.apply(id);
+                    least[0] = table == null ? least[0] : Math.min(least[0], table.graceSeconds());
+                });
+        return least[0] - Math.max(0, age(begunMicros));
+    }
+
+    private int age(long begunMicros) {
+        return (int) TimeUnit.MICROSECONDS.toSeconds(wallMicros.getAsLong() - begunMicros);
+    }
+
+    private static ReplicaSet replicas(
+            ReplicatedTable table, byte[] array, int offset, int length) {
+        if (table.replicas().areHereOnly()) {
+            return ReplicaSet.NONE;
+        }
+        int at = MutationReader.partitionOffset(array, offset, length);
+        return table.replicas().of(RowKeys.token(array, at));
+    }
+
+    /// Writes a payload, but for tables that were truncated since.
+    ///
+    /// @param begunMicros when that should have been, in microseconds since 1970
+    /// @param end told once, on any thread, perhaps within this call
+    public void write(ByteBuffer payload, long begunMicros, Consumer<Outcome> end) {
+        Parts parts = new Parts(WritePayload.isForced(payload), begunMicros);
+        WritePayload.forEach(payload, parts);
+        int age = age(begunMicros);
+        List<WriteGroup> groups = parts.groups;
+        if (groups.isEmpty() || groups.stream().anyMatch(each -> each.graceSeconds() <= age)) {
+            end.accept(Outcome.TOO_OLD);
+            return;
+        }
+        long begunNanos = calls.admission().nanoTime();
+        Ending ending = new Ending(groups.size(), isWritten -> ended(isWritten, begunNanos, end));
+        for (WriteGroup group : groups) {
+            if (group.isHereOnly()) { // all others have left
+                calls.localWrites().admit(group.payload(), WriteOrigin.HINT, ending);
+            } else {
+                group.round(calls, ConsistencyLevel.ANY, WriteType.UNLOGGED_BATCH, age, ending)
+                        .begin(WriteOrigin.HINT);
+            }
+        }
+    }
+
+    /// Whoever has kept it until now may forget it then.
+    private void ended(boolean isWritten, long begunNanos, Consumer<Outcome> end) {
+        if (!isWritten) {
+            end.accept(Outcome.NOT_YET);
+            return;
+        }
+        Callbacks.whenComplete(
+                calls.forceKept(begunNanos),
+                (isForced, failure) ->
+                        end.accept(
+                                failure == null && isForced ? Outcome.WRITTEN : Outcome.NOT_YET));
+    }
+
+    /// Puts together what has the same replicas.
+    private final class Parts implements WritePayload.Taker {
+        final List<WriteGroup> groups = new ArrayList<>();
+        private final boolean isForced;
+        private final long begunMicros;
+        private @Nullable WriteGroup last;
+
+        Parts(boolean isForced, long begunMicros) {
+            this.isForced = isForced;
+            this.begunMicros = begunMicros;
+        }
+
+        @Override
+        public void take(UUID id, byte[] array, int offset, int length) {
+            if (PAXOS_TABLE.equals(id)) { // a note on the change before it
+                if (last != null) {
+                    last.addNote(id, array, offset, length);
+                }
+                return;
+            }
+            ReplicatedTable table = tables.apply(id);
+            if (table == null || table.store().legacyTruncatedAtMicros() >= begunMicros) {
+                last = null;
+                return;
+            }
+            ReplicaSet replicas = replicas(table, array, offset, length);
+            last = null;
+            if (replicas.writes() > 0 || table.replicas().areHereOnly()) { // else nobody wants it
+                last = WriteGroup.in(groups, table, replicas, isForced);
+                last.add(table, array, offset, length);
+            }
+        }
+    }
+
+    /// Hears of each part.
+    private static final class Ending implements WriteRound.Listener, WriteCallback {
+        private final Consumer<Boolean> end;
+        private int open; // guarded by this, as the next
+        private boolean isWritten = true;
+
+        Ending(int parts, Consumer<Boolean> end) {
+            open = parts;
+            this.end = end;
+        }
+
+        @Override
+        public void applied() {
+            settled(true);
+        }
+
+        @Override
+        public void failed(Throwable failure) {
+            LOG.debug("Hint or batchlog replay failed; it will be retried", failure);
+            settled(false);
+        }
+
+        @Override
+        public void written() {
+            // it is not over before every replica was asked
+        }
+
+        @Override
+        public void failed(CqlException failure) {
+            LOG.debug("Hint or batchlog replay failed; it will be retried", failure);
+        }
+
+        @Override
+        public void settled(boolean isEnough) {
+            synchronized (this) {
+                isWritten &= isEnough;
+                if (--open > 0) {
+                    return;
+                }
+            }
+            end.accept(isWritten);
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.helenus.engine.replication.write;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.replica.protocol.WritePayload;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.WriteType;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+
+/// Mutations with the same replicas. Each replica gets them in one message and applies them atomically. One thread.
+public final class WriteGroup {
+    private final KeyspaceReplicas keyspace;
+    private final ReplicaSet replicas;
+    private final ByteWriter payload;
+    private int graceSeconds = Integer.MAX_VALUE;
+
+    WriteGroup(KeyspaceReplicas keyspace, ReplicaSet replicas) {
+        this(keyspace, replicas, false);
+    }
+
+    private WriteGroup(KeyspaceReplicas keyspace, ReplicaSet replicas, boolean isForced) {
+        this.keyspace = keyspace;
+        this.replicas = replicas;
+        payload = WritePayload.begin(isForced);
+    }
+
+    public static List<WriteGroup> of(MutationBatch batch) {
+        List<WriteGroup> groups = new ArrayList<>();
+        for (int i = 0; i < batch.count(); i++) {
+            ReplicatedTable table = batch.table(i);
+            in(groups, table, replicas(table, batch.mutation(i)), false)
+                    .add(table, batch.mutation(i));
+        }
+        return groups;
+    }
+
+    /// The one for some replicas, which is a new one if there was none.
+    ///
+    /// @param isForced whether it is to be forced with the commit log before it is seen
+    static WriteGroup in(
+            List<WriteGroup> groups, ReplicatedTable table, ReplicaSet replicas, boolean isForced) {
+        for (WriteGroup group : groups) {
+            if (group.replicas == replicas) {
+                return group;
+            }
+        }
+        WriteGroup made = new WriteGroup(table.replicas(), replicas, isForced);
+        groups.add(made);
+        return made;
+    }
+
+    public static ReplicaSet replicas(ReplicatedTable table, ByteWriter mutation) {
+        int at = MutationReader.partitionOffset(mutation.array(), 0, mutation.length());
+        return table.replicas().of(RowKeys.token(mutation.array(), at));
+    }
+
+    void add(ReplicatedTable table, ByteWriter mutation) {
+        add(table, mutation.array(), 0, mutation.length());
+    }
+
+    void add(ReplicatedTable table, byte[] mutation, int offset, int length) {
+        WritePayload.add(payload, table.id(), mutation, offset, length);
+        table.placeChange(payload.array(), payload.length() - length, length, replicas);
+        graceSeconds = Math.min(graceSeconds, table.graceSeconds());
+    }
+
+    /// Adds to a table of each replica's own.
+    void addNote(UUID table, byte[] mutation, int offset, int length) {
+        WritePayload.add(payload, table, mutation, offset, length);
+    }
+
+    /// Whether no other node could have any of it.
+    boolean isHereOnly() {
+        return keyspace.areHereOnly();
+    }
+
+    ReplicaSet replicas() {
+        return replicas;
+    }
+
+    byte[] payload() {
+        return payload.toArray();
+    }
+
+    /// For which deletions stay in its tables, at least.
+    int graceSeconds() {
+        return graceSeconds;
+    }
+
+    /// One that has not begun.
+    ///
+    /// @param ageSeconds since it was asked for
+    /// @throws io.helenus.engine.error.CqlException.Unavailable if too few replicas are up
+    public WriteRound round(
+            ReplicaClient calls,
+            ConsistencyLevel level,
+            WriteType type,
+            int ageSeconds,
+            WriteRound.Listener listener) {
+        return new WriteRound(
+                calls,
+                keyspace,
+                replicas,
+                level,
+                type,
+                payload.toArray(),
+                graceSeconds - ageSeconds,
+                (type == WriteType.COUNTER
+                                ? calls.timeouts().counterWrite()
+                                : calls.timeouts().write())
+                        .toNanos(),
+                listener);
+    }
+}

@@ -1,0 +1,375 @@
+package io.helenus.engine.server.admin;
+
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.server.admin.web.BrowserPolicy;
+import io.helenus.engine.server.admin.web.WebApplication;
+import io.helenus.engine.server.authentication.Login;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.http.HttpConnection;
+import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.metrics.LogText;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPipeline;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObjectAggregator;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.timeout.ReadTimeoutHandler;
+import io.netty.handler.timeout.WriteTimeoutHandler;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One connection: reads one request, passes it through the [AdminGuard], runs it on a worker, responds and closes. Its
+/// state belongs to the event loop.
+///
+/// [BrowserPolicy] refuses requests from other sites' pages before the login.
+final class AdminConnection extends HttpConnection<FullHttpRequest> {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminConnection.class);
+    private static final int BODY_BYTES_MAX = 1 << 20;
+    private static final long REQUEST_SECONDS_MAX = 30;
+    private static final long RESPONSE_SECONDS_MAX = 120;
+    private static final String TIMEOUT = "timeout";
+    private static final String FLUSH = "/v1/flush";
+    private static final int LOGGED_CHARS_MAX = 300;
+
+    private final AdminServer.Shared shared;
+    private boolean hasRequest;
+
+    private AdminConnection(Channel channel, AdminServer.Shared shared) {
+        super(channel);
+        this.shared = shared;
+    }
+
+    static void install(Channel channel, AdminServer.Shared shared) {
+        ChannelPipeline pipeline = channel.pipeline();
+        pipeline.addLast(TIMEOUT, new ReadTimeoutHandler(REQUEST_SECONDS_MAX, TimeUnit.SECONDS));
+        pipeline.addLast(new HttpServerCodec());
+        pipeline.addLast(new HttpObjectAggregator(BODY_BYTES_MAX, true));
+        pipeline.addLast(new AdminConnection(channel, shared));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, FullHttpRequest request) {
+        if (hasRequest) {
+            return; // the connection ends after the first response
+        }
+        hasRequest = true;
+        context.pipeline()
+                .replace(
+                        TIMEOUT,
+                        TIMEOUT,
+                        new WriteTimeoutHandler(RESPONSE_SECONDS_MAX, TimeUnit.SECONDS));
+        try {
+            Received received =
+                    new Received(
+                            AdminGuard.client(channel),
+                            request.method().name(),
+                            request.uri(),
+                            request.content().toString(StandardCharsets.UTF_8));
+            requireAcceptable(request, received);
+            Callbacks.whenComplete(
+                    shared.guard()
+                            .login(channel, request.headers().get(HttpHeaderNames.AUTHORIZATION)),
+                    (login, failure) -> {
+                        if (failure == null) {
+                            submit(received, login);
+                        } else {
+                            refuseLogin(unwrapped(failure));
+                        }
+                    });
+        } catch (AdminException e) {
+            answer(e.reason().status(), error(e.getMessage()));
+        }
+    }
+
+    /// A request that is not parsed yet: before the login, even "no such path" would tell too much.
+    private record Received(InetSocketAddress client, String method, String uri, String body) {
+        String rawPath() {
+            return new QueryStringDecoder(uri).rawPath();
+        }
+
+        boolean isForConsole() {
+            return WebApplication.serves(rawPath());
+        }
+    }
+
+    /// What a worker is to do.
+    private record Work(AdminRoute route, AdminRequest request, @Nullable String role) {
+        String operation() {
+            return route.method() + " " + route.path();
+        }
+    }
+
+    private void requireAcceptable(FullHttpRequest request, Received received) {
+        if (request.decoderResult().isFailure()) {
+            throw AdminException.invalid("not a valid HTTP request");
+        }
+        String refusal =
+                BrowserPolicy.refusal(
+                        request, received.isForConsole(), shared.guard().requiresLogin());
+        if (refusal != null) {
+            throw new AdminException(AdminException.Reason.FORBIDDEN, refusal);
+        }
+    }
+
+    private void refuseLogin(Throwable failure) {
+        if (failure instanceof CqlException e && e.code() != ErrorCode.OVERLOADED) {
+            answer(
+                    AdminException.Reason.UNAUTHENTICATED.status(),
+                    error("authentication failed: " + e.getMessage()));
+        } else {
+            answer(503, error("the login could not be checked: " + failure.getMessage()));
+        }
+    }
+
+    /// On any thread.
+    private void submit(Received received, Login login) {
+        try {
+            shared.workers()
+                    .execute(() -> {
+                        RequestAccount account = openAccount(login);
+                        try {
+                            if (received.isForConsole()) {
+                                serveConsole(received, login, account);
+                            } else {
+                                serve(received, login, account);
+                            }
+                        } finally { // the response is in memory until the connection ends
+                            var _ = channel.closeFuture().addListener(_ -> account.close());
+                        }
+                    });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("An admin request arrived during shutdown", e);
+            answer(503, error("The node is stopping"));
+        }
+    }
+
+    private RequestAccount openAccount(Login login) {
+        String role = login.role();
+        return new RequestAccount(
+                shared.console().budget(),
+                role != null ? role : channel,
+                () -> {
+                    if (!channel.isActive()) {
+                        throw new CqlException(ErrorCode.OVERLOADED, "The client has disconnected");
+                    }
+                });
+    }
+
+    private void serveConsole(Received received, Login login, RequestAccount account) {
+        WebApplication.Request request =
+                new WebApplication.Request(
+                        received.method(),
+                        received.rawPath(),
+                        received.body(),
+                        login.role(),
+                        received.client(),
+                        () -> !channel.isActive());
+        String operation = LogText.line(request.method() + " " + request.path(), LOGGED_CHARS_MAX);
+        try (RequestAccount.Scope _ = account.enter()) {
+            login.checkAccess();
+            Callbacks.whenComplete(
+                    shared.console().respond(request),
+                    (response, failure) -> {
+                        if (failure == null) {
+                            FullHttpResponse http = encode(response);
+                            BrowserPolicy.restrict(http.headers());
+                            send(http);
+                        } else {
+                            fail(operation, failure);
+                        }
+                    });
+        } catch (CqlException e) {
+            answer(status(e), error(e.getMessage()));
+        } catch (IOException | RuntimeException e) {
+            fail(operation, e);
+        }
+    }
+
+    /// By a worker.
+    private void serve(Received received, Login login, RequestAccount account) {
+        String operation =
+                LogText.line(
+                        AdminRequest.withoutKeys(
+                                "%s %s %s"
+                                        .formatted(
+                                                received.method(), received.uri(), received.body())
+                                        .strip()),
+                        LOGGED_CHARS_MAX);
+        Work work;
+        try {
+            shared.guard().authorize(login, received.method());
+            work = account.run(() -> workOf(received, login));
+            shared.guard().authorize(login, work.route());
+            shared.guard().audit(login, received.client(), operation, null);
+        } catch (CqlException e) {
+            shared.guard().audit(login, received.client(), operation, e.getMessage());
+            answer(status(e), error(e.getMessage()));
+            return;
+        } catch (AdminException e) {
+            shared.guard().audit(login, received.client(), operation, null);
+            answer(e.reason().status(), error(e.getMessage()));
+            return;
+        } catch (RuntimeException e) {
+            LOG.warn("{} failed", operation, e);
+            answer(500, error(text(e)));
+            return;
+        }
+        run(work);
+    }
+
+    private static int status(CqlException refusal) {
+        return switch (refusal.code()) {
+            case INVALID -> HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE.code();
+            case OVERLOADED -> HttpResponseStatus.SERVICE_UNAVAILABLE.code();
+            default -> AdminException.Reason.FORBIDDEN.status();
+        };
+    }
+
+    private Work workOf(Received received, Login login) {
+        QueryStringDecoder uri = decoder(received.uri());
+        AdminRoute route = route(received.method(), uri.path());
+        AdminRequest wanted =
+                AdminRequest.parse(uri.parameters(), received.body(), route.parameters());
+        return new Work(route, wanted, login.role());
+    }
+
+    private static QueryStringDecoder decoder(String uri) {
+        try {
+            QueryStringDecoder decoder = new QueryStringDecoder(uri);
+            var _ = decoder.parameters(); // decoded now, so that what is wrong is found here
+            return decoder;
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid("the query cannot be decoded: ", e);
+        }
+    }
+
+    private AdminRoute route(String method, String path) {
+        Map<String, AdminRoute> methods = shared.routes().get(path);
+        if (methods == null) {
+            throw new AdminException(
+                    AdminException.Reason.NO_PATH, "there is no path %s".formatted(path));
+        }
+        AdminRoute route = methods.get(method);
+        if (route == null) {
+            throw new AdminException(
+                    AdminException.Reason.NO_METHOD,
+                    "%s takes %s, not %s"
+                            .formatted(
+                                    path,
+                                    String.join(", ", methods.keySet().stream().sorted().toList()),
+                                    method));
+        }
+        return route;
+    }
+
+    /// By a worker.
+    private void run(Work work) {
+        long begun = shared.nanoTime().getAsLong();
+        CompletionStage<? extends Json> stage;
+        try {
+            stage = work.route().action().run(work.request());
+        } catch (IOException | RuntimeException e) {
+            fail(work.operation(), e);
+            return;
+        }
+        Callbacks.whenComplete(
+                stage,
+                (answer, failure) -> {
+                    if (failure == null) {
+                        logChange(work, answer, shared.nanoTime().getAsLong() - begun);
+                        answer(200, answer);
+                    } else {
+                        fail(work.operation(), failure);
+                    }
+                });
+    }
+
+    /// So that it can be found out who deleted a snapshot. A flush tells of itself, and may be asked for by a
+    /// script every second.
+    private void logChange(Work work, Json answer, long nanos) {
+        AdminRoute route = work.route();
+        if (route.method().equals("GET") || route.path().equals(FLUSH)) {
+            return;
+        }
+        LOG.info(
+                "{} {} {} by {} in {} ms: {}",
+                route.method(),
+                route.path(),
+                LogText.line(work.request().toString(), LOGGED_CHARS_MAX),
+                work.role() == null
+                        ? client()
+                        : LogText.line(work.role(), LOGGED_CHARS_MAX) + " at " + client(),
+                TimeUnit.NANOSECONDS.toMillis(nanos),
+                route.isRestricted() ? "done" : LogText.line(answer.text(), LOGGED_CHARS_MAX));
+    }
+
+    private String client() {
+        return channel.remoteAddress() instanceof InetSocketAddress address
+                ? address.getAddress().getHostAddress() + ":" + address.getPort()
+                : "?";
+    }
+
+    private static Throwable unwrapped(Throwable failure) {
+        Throwable cause = failure;
+        while (cause instanceof CompletionException && cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        return cause;
+    }
+
+    private void fail(String operation, Throwable failure) {
+        Throwable cause = unwrapped(failure);
+        if (cause instanceof AdminException refused) {
+            answer(refused.reason().status(), error(refused.getMessage()));
+            return;
+        }
+        LOG.warn("{} failed", operation, cause);
+        answer(500, error(text(cause)));
+    }
+
+    /// What an exception says, and which one it is where that is all that is known.
+    private static String text(Throwable cause) {
+        boolean saysAll = cause instanceof IOException && !(cause instanceof FileSystemException);
+        String message = saysAll ? cause.getMessage() : null;
+        return message == null ? cause.toString() : message;
+    }
+
+    private static Json error(@Nullable String message) {
+        return Json.object().put("error", message);
+    }
+
+    private void answer(int status, Json answer) {
+        send(encode(WebApplication.Response.json(status, answer)));
+    }
+
+    private static FullHttpResponse encode(WebApplication.Response answer) {
+        int status = answer.status();
+        FullHttpResponse response =
+                response(HttpResponseStatus.valueOf(status), answer.contentType(), answer.body());
+        response.headers().set("x-content-type-options", "nosniff");
+        if (status == AdminException.Reason.UNAUTHENTICATED.status()) {
+            response.headers()
+                    .set(
+                            HttpHeaderNames.WWW_AUTHENTICATE,
+                            "Basic realm=\"Helenus\", charset=\"UTF-8\"");
+        }
+        return response;
+    }
+}

@@ -1,0 +1,136 @@
+package io.helenus.engine.server.admin;
+
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.server.audit.AuditLog;
+import io.helenus.engine.server.audit.AuditType;
+import io.helenus.engine.server.authentication.Authenticator;
+import io.helenus.engine.server.authentication.Credentials;
+import io.helenus.engine.server.authentication.Login;
+import io.helenus.engine.util.tls.TlsOptions;
+import io.helenus.engine.util.tls.TlsServer;
+import io.helenus.engine.util.tls.TlsSessions;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelPipeline;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// Applies TLS, authentication and authorization to every admin request, whatever its route; the package has the
+/// rules. It uses only the node's own copy of the roles, so it needs no other node. Any thread; never blocks.
+public final class AdminGuard {
+    private static final String BASIC = "Basic ";
+
+    private final TlsServer tls;
+    private final Authenticator authenticator;
+    private final Authorizer authorizer;
+    private final AuditLog audit;
+
+    /// @param tls with `client_encryption_options`
+    public AdminGuard(
+            TlsServer tls, Authenticator authenticator, Authorizer authorizer, AuditLog audit) {
+        this.tls = tls;
+        this.authenticator = authenticator;
+        this.authorizer = authorizer;
+        this.audit = audit;
+    }
+
+    /// Loopback traffic never crosses a network, so it may be plain, unless that would evade a required certificate.
+    void installTls(ChannelPipeline pipeline) {
+        boolean needsCertificate = tls.options().clientAuth() == TlsOptions.ClientAuth.REQUIRED;
+        tls.install(
+                pipeline,
+                channel -> !needsCertificate && client(channel).getAddress().isLoopbackAddress());
+    }
+
+    static InetSocketAddress client(Channel channel) {
+        return (InetSocketAddress) channel.remoteAddress();
+    }
+
+    boolean requiresLogin() {
+        return authenticator.isRequired();
+    }
+
+    /// @param authorization the request's header of that name
+    /// @return fails with a `CqlException` if the credentials are wrong
+    /// @throws AdminException if they are missing or malformed
+    CompletionStage<Login> login(Channel channel, @Nullable String authorization) {
+        Credentials credentials =
+                authenticator.isEnabled() ? credentials(channel, authorization) : Credentials.NONE;
+        if (authenticator.isRequired() && authorizer.roles().catalog().isEmpty()) {
+            throw unauthenticated(
+                    "the node has no roles yet, because it has not reached its cluster or set up the superuser; see its log");
+        }
+        return authenticator.login(credentials, client(channel));
+    }
+
+    private Credentials credentials(Channel channel, @Nullable String authorization) {
+        List<X509Certificate> chain = TlsSessions.peerCertificates(channel);
+        if (authorization == null) {
+            if (chain.isEmpty() && authenticator.isRequired()) {
+                throw unauthenticated("the node requires authentication");
+            }
+            return new Credentials(null, null, chain);
+        }
+        String pair = decodeBasic(authorization);
+        int colon = pair.indexOf(':');
+        if (colon < 0) {
+            throw unauthenticated("the Authorization header must be HTTP Basic");
+        }
+        return new Credentials(pair.substring(0, colon), pair.substring(colon + 1), chain);
+    }
+
+    /// Empty if the header is malformed.
+    private static String decodeBasic(String authorization) {
+        if (!authorization.regionMatches(true, 0, BASIC, 0, BASIC.length())) {
+            return "";
+        }
+        try {
+            byte[] pair =
+                    Base64.getDecoder().decode(authorization.substring(BASIC.length()).strip());
+            return new String(pair, StandardCharsets.UTF_8);
+        } catch (IllegalArgumentException _) {
+            return "";
+        }
+    }
+
+    static AdminException unauthenticated(String message) {
+        return new AdminException(AdminException.Reason.UNAUTHENTICATED, message);
+    }
+
+    /// @throws io.helenus.engine.error.CqlException UNAUTHORIZED if the role may not make this request
+    void authorize(Login login, String method) {
+        login.checkAccess();
+        boolean reads = method.equals("GET");
+        String role = login.role();
+        if (authorizer.checksPermissions()) {
+            authorizer.require(
+                    role, reads ? Permission.SELECT : Permission.EXECUTE, Resource.ALL_MBEANS);
+        } else if (!reads && authenticator.isRequired() && !authorizer.isSuperuser(role)) {
+            throw Authorizer.unauthorized(
+                    "User %s is not a superuser, and may only read with AllowAllAuthorizer"
+                            .formatted(role));
+        }
+    }
+
+    /// @throws io.helenus.engine.error.CqlException UNAUTHORIZED if the route is restricted to superusers, and the role is none
+    void authorize(Login login, AdminRoute route) {
+        if (route.isRestricted()
+                && (authenticator.isRequired() || authorizer.checksPermissions())
+                && !authorizer.isSuperuser(login.role())) {
+            throw Authorizer.unauthorized(
+                    "User %s is not a superuser, which %s requires"
+                            .formatted(login.role(), route.path()));
+        }
+    }
+
+    /// @param refusal null if the request was admitted
+    void audit(Login login, InetSocketAddress client, String operation, @Nullable String refusal) {
+        audit.record(AuditType.ADMIN_REQUEST, login.role(), client, null, null, operation, refusal);
+    }
+}

@@ -1,0 +1,190 @@
+package io.helenus.engine.server.admin;
+
+import io.helenus.engine.util.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/// The parameters of an admin request: the members of its JSON body together with those of its query string. Immutable;
+/// read by the admin threads.
+public final class AdminRequest {
+    /// The parameter for encryption keys. Its value is never logged or audited.
+    public static final String KEYS = "master_keys";
+
+    private static final Pattern KEYS_VALUE =
+            Pattern.compile("(" + KEYS + "\"?\\s*[:=]\\s*)(\\[[^\\]]*]?|\"[^\"]*\"?|[^&\\s]*)");
+
+    private final Json.Members parameters;
+
+    AdminRequest(Json.Members parameters) {
+        this.parameters = parameters;
+    }
+
+    /// @throws AdminException if the body is no JSON object, or has a member that is not `known`
+    public static AdminRequest ofBody(String body, Set<String> known) {
+        return parse(Map.of(), body, known);
+    }
+
+    static AdminRequest parse(Map<String, List<String>> query, String body, Set<String> known) {
+        AdminRequest request = new AdminRequest(parameters(query, body));
+        request.requireOnly(known);
+        return request;
+    }
+
+    private static Json.Members parameters(Map<String, List<String>> query, String body) {
+        Json.Members all = Json.object();
+        if (!body.isBlank()) {
+            Json parsed;
+            try {
+                parsed = Json.parse(body);
+            } catch (IllegalArgumentException e) {
+                throw AdminException.invalid("the body is ", e);
+            }
+            if (!(parsed instanceof Json.Members members)) {
+                throw AdminException.invalid("the body must be a JSON object");
+            }
+            all = members;
+        }
+        for (Map.Entry<String, List<String>> parameter : query.entrySet()) {
+            if (parameter.getValue().size() > 1 || all.get(parameter.getKey()) != null) {
+                throw AdminException.invalid(
+                        "parameter '%s' is given twice".formatted(parameter.getKey()));
+            }
+            all.put(parameter.getKey(), parameter.getValue().getFirst());
+        }
+        return all;
+    }
+
+    /// The text of a request, with `***` for the value of [#KEYS].
+    static String withoutKeys(String text) {
+        return KEYS_VALUE.matcher(text).replaceAll("$1***");
+    }
+
+    /// As JSON, without keys.
+    @Override
+    public String toString() {
+        return withoutKeys(parameters.text());
+    }
+
+    /// @throws AdminException if there is a parameter of another name
+    private void requireOnly(Set<String> known) {
+        for (String name : parameters.values().keySet()) {
+            if (!known.contains(name)) {
+                String wanted =
+                        known.isEmpty()
+                                ? "this path takes none"
+                                : "this path takes "
+                                        + String.join(", ", known.stream().sorted().toList());
+                throw AdminException.invalid("unknown parameter '%s': %s".formatted(name, wanted));
+            }
+        }
+    }
+
+    /// Whether the parameter is given, even if it is empty.
+    public boolean has(String name) {
+        return parameters.get(name) != null;
+    }
+
+    /// A text that may be left out.
+    public Optional<String> text(String name) {
+        return switch (parameters.get(name)) {
+            case null -> Optional.empty();
+            case Json.Nothing _ -> Optional.empty();
+            case Json.Text(String value) -> Optional.of(value);
+            case Json other -> throw wrong(name, "a text", other);
+        };
+    }
+
+    /// A text that must be there.
+    public String requiredText(String name) {
+        return text(name)
+                .filter(value -> !value.isEmpty())
+                .orElseThrow(
+                        () -> AdminException.invalid("parameter '%s' is missing".formatted(name)));
+    }
+
+    /// A list of texts; in a query, separated by commas. Empty if it is left out.
+    public List<String> texts(String name) {
+        return switch (parameters.get(name)) {
+            case null -> List.of();
+            case Json.Nothing _ -> List.of();
+            case Json.Text(String value) when value.isEmpty() -> List.of();
+            case Json.Text(String value) -> List.of(value.split(","));
+            case Json.Items(List<Json> items) ->
+                    items.stream().map(item -> itemOf(name, item)).toList();
+            case Json other -> throw wrong(name, "a list of texts", other);
+        };
+    }
+
+    private static String itemOf(String name, Json item) {
+        if (item instanceof Json.Text(String value)) {
+            return value;
+        }
+        throw wrong(name, "a list of texts", item);
+    }
+
+    /// False if it is left out.
+    public boolean flag(String name) {
+        return switch (parameters.get(name)) {
+            case null -> false;
+            case Json.Bool(boolean value) -> value;
+            case Json.Text(String value) when value.equals("true") || value.isEmpty() -> true;
+            case Json.Text(String value) when value.equals("false") -> false;
+            case Json other -> throw wrong(name, "true or false", other);
+        };
+    }
+
+    /// A whole number from 1 to `max` that may be left out.
+    public long positive(String name, long otherwise, long max) {
+        long value = whole(name).orElse(otherwise);
+        if (value < 1 || value > max) {
+            throw AdminException.invalid(
+                    "parameter '%s' is %d, must be from 1 to %d".formatted(name, value, max));
+        }
+        return value;
+    }
+
+    /// A whole number that may be left out.
+    public Optional<Long> whole(String name) {
+        return switch (parameters.get(name)) {
+            case null -> Optional.empty();
+            case Json.Whole(long value) -> Optional.of(value);
+            case Json.Text(String value) when value.matches("-?[0-9]{1,18}") ->
+                    Optional.of(Long.parseLong(value));
+            case Json other -> throw wrong(name, "a whole number", other);
+        };
+    }
+
+    /// A whole number that must be there, within limits.
+    public long whole(String name, long min, long max) {
+        long value =
+                whole(name)
+                        .orElseThrow(() ->
+                                AdminException.invalid(
+                                        "parameter '%s' is missing".formatted(name)));
+        if (value < min || value > max) {
+            throw AdminException.invalid(
+                    "%s is %d, must be from %d to %d".formatted(name, value, min, max));
+        }
+        return value;
+    }
+
+    /// A number that may be left out.
+    public Optional<Double> number(String name) {
+        return switch (parameters.get(name)) {
+            case null -> Optional.empty();
+            case Json.Whole(long value) -> Optional.of((double) value);
+            case Json.Real(double value) -> Optional.of(value);
+            case Json.Text(String value) when value.matches("-?[0-9]{1,18}([.][0-9]{1,18})?") ->
+                    Optional.of(Double.parseDouble(value));
+            case Json other -> throw wrong(name, "a number", other);
+        };
+    }
+
+    private static AdminException wrong(String name, String wanted, Json given) {
+        return AdminException.invalid(
+                "parameter '%s' is %s, must be %s".formatted(name, given.text(), wanted));
+    }
+}

@@ -1,0 +1,102 @@
+package io.helenus.engine.server.admin;
+
+import io.helenus.engine.cluster.gossip.GossipNode;
+import io.helenus.engine.cluster.messaging.PeerStatistics;
+import io.helenus.engine.cluster.messaging.VerbStatistics;
+import io.helenus.engine.schema.system.NodeInfo;
+import io.helenus.engine.schema.system.ViewBuildTables;
+import io.helenus.engine.server.transport.ClientInfo;
+import java.io.IOException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// The node's state and operations, as the admin routes use them. Any thread.
+public interface NodeControl {
+    /// Who it is.
+    NodeInfo info();
+
+    String clusterName();
+
+    /// The cluster as the node knows it now.
+    ClusterView cluster();
+
+    /// The cluster as its nodes say that it is: those that are up are asked. Complete within a second.
+    CompletionStage<ClusterView> askedCluster();
+
+    /// Where it is in its life, as Cassandra names it: `JOINING`, `NORMAL`, `MOVING`, `LEAVING`,
+    /// `DECOMMISSIONED`, `DRAINING`, `DRAINED`.
+    String mode();
+
+    /// How long it has been up.
+    long uptimeMillis();
+
+    /// When it started, in seconds since 1970.
+    int generation();
+
+    /// Failures that nobody asked for, such as damaged files and failed flushes.
+    long exceptions();
+
+    boolean isServingClients();
+
+    /// Whether it tells other nodes that it is there.
+    boolean isGossiping();
+
+    /// Stops gossip, so that the other nodes mark this one as down, or resumes it.
+    ///
+    /// @throws AdminException if the node's mode does not allow that
+    CompletionStage<Void> setGossiping(boolean wanted);
+
+    /// Who is connected, in no particular order.
+    List<ClientInfo> clients();
+
+    /// Listens for clients again, or goes on doing so. May take a while.
+    void serveClients() throws IOException;
+
+    /// Answers what clients have asked, and listens no more. May take a while.
+    void stopServingClients();
+
+    /// All nodes that gossip knows, the node itself included, by address.
+    ///
+    /// @throws AdminException if the node has nothing to do with others
+    CompletionStage<List<GossipNode>> gossip();
+
+    /// What went between this node and each other one, by address; empty if there is none.
+    List<PeerStatistics> messages();
+
+    /// The same by verb, of all nodes together; empty if there is none.
+    List<VerbStatistics> verbs();
+
+    /// How far each node is with building each materialized view.
+    List<ViewBuildTables.Status> viewBuilds();
+
+    /// Takes the node out of its cluster for good. It serves nobody then.
+    ///
+    /// @param isForced also if fewer nodes are left than a keyspace wants replicas
+    /// @throws AdminException if it cannot go
+    CompletionStage<Void> decommission(boolean isForced);
+
+    /// Takes another node out of the cluster, which is down for good.
+    ///
+    /// @throws AdminException if that is none, or is up
+    CompletionStage<Void> removeNode(UUID hostId);
+
+    /// Copies all rows to their replicas, in a cluster that was created by a release without replication.
+    ///
+    /// @return null in any other cluster
+    default @Nullable CompletionStage<RepairReport> placeRows() {
+        return null;
+    }
+
+    /// Why this node fails to stream a keyspace whose replication has changed; null if it does not.
+    default @Nullable String streamingError() {
+        return null;
+    }
+
+    /// Records an import in the table's change feed, if it has one. Blocks.
+    void recordLoad(UUID table) throws IOException;
+
+    /// Stops serving clients, flushes everything and takes no writes until the node is started anew.
+    CompletionStage<Void> drain();
+}

@@ -1,0 +1,132 @@
+package io.helenus.engine.server.admin.service;
+
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.maintenance.view.build.BaseRowSource;
+import io.helenus.engine.maintenance.view.build.ViewBuilds;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.system.ViewBuildTables;
+import io.helenus.engine.schema.system.VirtualTable;
+import io.helenus.engine.server.admin.ClusterView;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.gossip.exchange.StateKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+
+/// Starts this node's materialized view builds and reports the build status of every node. Any thread.
+public final class ViewBuildStatus {
+    private static final String STARTED = "STARTED";
+    private static final String UNKNOWN = "UNKNOWN";
+
+    private final ViewBuilds builds;
+    private final UUID hostId;
+    private final Supplier<ClusterView> cluster;
+    private final PeerFacts facts;
+    private final ToLongFunction<ClusterView.Seen> epochOf;
+
+    /// @param epochOf up to which another node has applied the metadata log, as far as is known
+    public ViewBuildStatus(
+            ViewBuilds builds,
+            UUID hostId,
+            Supplier<ClusterView> cluster,
+            PeerFacts facts,
+            ToLongFunction<ClusterView.Seen> epochOf) {
+        this.builds = builds;
+        this.hostId = hostId;
+        this.cluster = cluster;
+        this.facts = facts;
+        this.epochOf = epochOf;
+    }
+
+    /// Goes on with what is not built, and takes in what is created.
+    public void begin(ClusterMetadata metadata, Supplier<Schema> schema, BaseRowSource rows)
+            throws IOException {
+        builds.start(schema.get(), rows);
+        metadata.addListener((_, _) -> builds.follow(schema.get()));
+    }
+
+    /// Makes those views anew that were truncated at the start: should rows have come to their tables since these were
+    /// truncated, they are in them again.
+    public void finishTruncations(Collection<TableStore> tables) throws IOException {
+        for (TableStore table : tables) {
+            if (!table.truncationsToFollow().isEmpty()) {
+                builds.again(table.name().id());
+                table.endTruncations();
+            }
+        }
+    }
+
+    /// A table has rows that nobody has written here.
+    public void imported(TableStore table) {
+        builds.again(table.name().id());
+    }
+
+    public List<VirtualTable> virtualTables(Schema schema) {
+        List<VirtualTable> tables = new ArrayList<>(ViewBuildTables.of(this::rows));
+        TableSchema ofCluster =
+                schema.table(SchemaNames.SYSTEM_DISTRIBUTED, ViewBuildTables.CLUSTER_TABLE);
+        if (ofCluster != null) {
+            tables.add(ViewBuildTables.ofCluster(ofCluster, this::statuses));
+        }
+        return tables;
+    }
+
+    private List<ViewBuildTables.Row> rows() {
+        return builds.progress().stream()
+                .map(each ->
+                        new ViewBuildTables.Row(
+                                each.view().keyspace(),
+                                each.view().name(),
+                                each.isBuilt(),
+                                each.lastToken(),
+                                each.partitions()))
+                .toList();
+    }
+
+    /// What gossip tells others: ids of the views that are not built here.
+    public String unbuilt() {
+        return builds.progress().stream()
+                .filter(each -> !each.isBuilt())
+                .map(each -> each.view().id().toString())
+                .collect(Collectors.joining(","));
+    }
+
+    /// Of all views and nodes.
+    public List<ViewBuildTables.Status> statuses() {
+        List<ViewBuildTables.Status> statuses = new ArrayList<>();
+        ClusterView now = cluster.get();
+        for (ViewBuilds.Progress each : builds.progress()) {
+            for (ClusterView.Seen node : now.nodes()) {
+                statuses.add(
+                        new ViewBuildTables.Status(
+                                each.view().keyspace(),
+                                each.view().name(),
+                                node.node().hostId(),
+                                node.node().endpoint().address().getHostAddress(),
+                                status(now, node, each)));
+            }
+        }
+        return statuses;
+    }
+
+    private String status(ClusterView now, ClusterView.Seen node, ViewBuilds.Progress build) {
+        if (node.node().hostId().equals(hostId)) {
+            return build.isBuilt() ? ViewBuildTables.SUCCESS : STARTED;
+        }
+        if (!node.up()) {
+            return UNKNOWN;
+        }
+        // One that is behind has not begun with the newest views.
+        String unbuilt = facts.of(node.node().endpoint()).get(StateKey.UNBUILT_VIEWS);
+        boolean isBehind = epochOf.applyAsLong(node) < now.state().schema().epoch();
+        boolean isBuilding = unbuilt != null && unbuilt.contains(build.view().id().toString());
+        return isBehind || isBuilding ? STARTED : ViewBuildTables.SUCCESS;
+    }
+}

@@ -1,0 +1,126 @@
+package io.helenus.engine.server.admin.service;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.maintenance.view.check.ViewCheck;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewSchema;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.ViewCheckRoutes;
+import io.helenus.engine.storage.TableStore;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Compares materialized views with their base tables, on request and after an SSTable import. Any thread.
+public final class ViewCheckService implements ViewCheckRoutes.Checks {
+    private static final Logger LOG = LoggerFactory.getLogger(ViewCheckService.class);
+
+    private final Coordinator coordinator;
+    private final BiFunction<KeyspaceSchema, TableSchema, ReplicatedTable> tables;
+    private final Supplier<Schema> schema;
+    private final Executor threads;
+    private final LongSupplier wallMicros;
+    private final Map<UUID, TableSchema> toClean = new ConcurrentHashMap<>();
+
+    /// @param threads gives each check a thread that may block for long
+    public ViewCheckService(
+            Coordinator coordinator,
+            BiFunction<KeyspaceSchema, TableSchema, ReplicatedTable> tables,
+            Supplier<Schema> schema,
+            Executor threads,
+            LongSupplier wallMicros) {
+        this.threads = threads;
+        this.coordinator = coordinator;
+        this.tables = tables;
+        this.schema = schema;
+        this.wallMicros = wallMicros;
+    }
+
+    @Override
+    public CompletionStage<ViewCheck.Report> check(TableSchema view, boolean repairs) {
+        ViewCheck check = newCheck(view, ConsistencyLevel.QUORUM);
+        CompletableFuture<ViewCheck.Report> end = new CompletableFuture<>();
+        Runnable work =
+                () -> {
+                    try {
+                        boolean _ = end.complete(check.run(repairs));
+                    } catch (CqlException e) {
+                        boolean _ =
+                                end.completeExceptionally(
+                                        new AdminException(
+                                                AdminException.Reason.FAILED,
+                                                "The view check did not complete: "
+                                                        + e.getMessage()));
+                    } catch (RuntimeException | Error e) {
+                        boolean _ = end.completeExceptionally(e);
+                    }
+                };
+        threads.execute(work);
+        return end;
+    }
+
+    private ViewCheck newCheck(TableSchema view, ConsistencyLevel level) {
+        KeyspaceSchema keyspace = schema.get().keyspace(view.keyspace());
+        ViewSchema definition = view.view();
+        TableSchema base =
+                keyspace == null || definition == null
+                        ? null
+                        : keyspace.table(definition.baseName());
+        if (keyspace == null || base == null) {
+            throw AdminException.invalid("%s has just been dropped".formatted(view));
+        }
+        return new ViewCheck(
+                coordinator,
+                base,
+                view,
+                tables.apply(keyspace, base),
+                tables.apply(keyspace, view),
+                level,
+                wallMicros);
+    }
+
+    /// A table has rows that nobody has written here. Where one of them has replaced another, a view may still have a row
+    /// that followed from that.
+    public void imported(TableStore table) {
+        KeyspaceSchema keyspace = schema.get().keyspace(table.name().keyspace());
+        TableSchema base = keyspace == null ? null : keyspace.table(table.name().table());
+        if (keyspace == null || base == null) {
+            return;
+        }
+        for (TableSchema view : keyspace.viewsOf(base)) {
+            if (toClean.putIfAbsent(view.id(), view) == null) {
+                threads.execute(() -> clean(view));
+            }
+        }
+    }
+
+    private void clean(TableSchema view) {
+        toClean.remove(view.id()); // what comes from now on is looked at by another one
+        try {
+            // An imported row may be on one replica only. A quorum could miss it, and its view row
+            // would be deleted.
+            long removed = newCheck(view, ConsistencyLevel.ALL).removeExtra().count();
+            if (removed > 0) {
+                LOG.info("Removed {} stale rows from view {} after an import", removed, view);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn(
+                    "Materialized view {} may have stale rows after an import: run `helenus node viewcheck --repair`",
+                    view,
+                    e);
+        }
+    }
+}

@@ -1,0 +1,26 @@
+/// The audit log: who did what on this node, as JSON lines.
+///
+/// [io.helenus.engine.server.audit.AuditedRequests] wraps the query layer and records each CQL request when it ends.
+/// Logins, admin requests and bulk loads call [io.helenus.engine.server.audit.AuditLog#record]. Any thread may record, event
+/// loops included: a record is filtered and queued, and one thread (`AuditWriter`) redacts passwords, formats it and
+/// appends it to `AuditFiles`. A disabled log has no thread and costs a request one volatile read.
+///
+/// The queue is bounded by `max_queue_weight`. With `block`, a full queue delays audited CQL requests on the reader
+/// pool before they run, and rejects them after a deadline. Records that cannot wait are dropped, and a
+/// `RECORDS_DROPPED` record states how many.
+///
+/// | field | content |
+/// |---|---|
+/// | `timestamp` | when the request ended, ISO 8601 in UTC with milliseconds |
+/// | `host` | this node's address and storage port |
+/// | `user` | the role, the name given in a failed login, or `anonymous` |
+/// | `source`, `port` | the client; absent if the node itself acted |
+/// | `category`, `type` | [io.helenus.engine.server.audit.AuditCategory], [io.helenus.engine.server.audit.AuditType] |
+/// | `keyspace`, `scope` | the keyspace, and the table or other object in it; absent if there is none |
+/// | `batch` | an id shared by the records of one BATCH message |
+/// | `operation` | the statement without passwords; bound values are not recorded |
+/// | `error` | the message that the client received; absent on success |
+@NullMarked
+package io.helenus.engine.server.audit;
+
+import org.jspecify.annotations.NullMarked;

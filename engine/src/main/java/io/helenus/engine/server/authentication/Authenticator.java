@@ -1,0 +1,52 @@
+package io.helenus.engine.server.authentication;
+
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// Checks the credentials of clients, whatever port they use. Any thread; no method blocks.
+public interface Authenticator {
+    /// Admits every client as anonymous.
+    Authenticator ALLOW_ALL =
+            new Authenticator() {
+                @Override
+                public AuthenticationOptions options() {
+                    return AuthenticationOptions.ALLOW_ALL;
+                }
+
+                @Override
+                public Login loginWithoutPassword(
+                        List<X509Certificate> chain, InetSocketAddress client) {
+                    return Login.ANONYMOUS;
+                }
+
+                @Override
+                public CompletionStage<Login> login(
+                        Credentials credentials, InetSocketAddress client) {
+                    return CompletableFuture.completedStage(Login.ANONYMOUS);
+                }
+            };
+
+    AuthenticationOptions options();
+
+    default boolean isEnabled() {
+        return options().isEnabled();
+    }
+
+    /// Whether a client without valid credentials is refused.
+    default boolean isRequired() {
+        return options().isRequired();
+    }
+
+    /// Admits a client that need not be asked for a password, such as one whose certificate maps to a role.
+    ///
+    /// @return null if the client has to be asked
+    @Nullable Login loginWithoutPassword(List<X509Certificate> chain, InetSocketAddress client);
+
+    /// Checks credentials. The stage completes on any thread, perhaps at once. It fails with a [CqlException]:
+    /// BAD_CREDENTIALS, or OVERLOADED if too many logins are waiting.
+    CompletionStage<Login> login(Credentials credentials, InetSocketAddress client);
+}

@@ -1,0 +1,27 @@
+/// Authentication: turns a password or a client certificate into a role of `auth`, and creates the first superuser.
+///
+/// The native protocol server, the admin port and bulk loads call
+/// [io.helenus.engine.server.authentication.Authenticator] from their event loops. It reads only this node's copy of the
+/// role catalog, so logins work while other nodes are down. Each login is recorded in the audit log.
+///
+/// A password login goes through `PasswordVerifier`:
+///
+/// 1. If this address has already proved this password for the role's current hash, the login succeeds at once.
+/// 2. If the same check is pending, the login shares its result.
+/// 3. Otherwise it waits in `FairExecutor`, whose few threads serve client addresses in turn, and the role names of
+///    one address in turn. There bcrypt runs, unless another address has proved the same password.
+///
+/// Every wrong password costs one bcrypt, whether or not the role exists.
+///
+/// [io.helenus.engine.server.authentication.SuperuserSetup] runs once, on the thread that starts the node. Its files are in
+/// the data directory, in plain text and readable by the owner only:
+///
+/// | file | meaning |
+/// |---|---|
+/// | `superuser-password` | the generated password of `cassandra`, and a newline |
+/// | `superuser-password.pending` | the same, written before the change is proposed; renamed if it is committed |
+/// | `reset-superuser` | made by an operator: the next start resets `cassandra`, then deletes this file |
+@NullMarked
+package io.helenus.engine.server.authentication;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,334 @@
+package io.helenus.engine.server.bulkload;
+
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.schema.InvalidSchemaBytesException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.describe.SnapshotText;
+import io.helenus.engine.storage.IncomingFile;
+import io.helenus.engine.storage.TableImport;
+import io.helenus.sstable.model.ByteWriter;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The receiving end of one connection: handles each message and produces its responses. Does I/O; one thread at a
+/// time.
+final class StreamReceiver implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(StreamReceiver.class);
+    private static final double MIB = 1 << 20;
+
+    private final StreamTables tables;
+    private final StreamReceptions receptions;
+    private final Consumer<ByteWriter> answers;
+    private final StreamClient sender;
+    private final boolean isClusterAware;
+    private final ByteWriter out = new ByteWriter(256);
+    private StreamTables.@Nullable Stored table;
+    private @Nullable IncomingFile file;
+    private StreamReceptions.@Nullable Key key;
+    private String fileName = "";
+
+    /// @param answers takes frames, which are good until the call ends
+    /// @param isClusterAware whether the sender knows [StreamFormat#CLUSTER_AWARE_VERSION]
+    StreamReceiver(
+            StreamTables tables,
+            StreamReceptions receptions,
+            Consumer<ByteWriter> answers,
+            StreamClient sender,
+            boolean isClusterAware) {
+        this.isClusterAware = isClusterAware;
+        this.sender = sender;
+        this.tables = tables;
+        this.receptions = receptions;
+        this.answers = answers;
+    }
+
+    /// @throws StreamException if this is the sender's fault: it has been told
+    /// @throws IOException if something failed here: the sender has been told
+    void onMessage(Frames.Frame frame) throws IOException {
+        try {
+            switch (frame.type()) {
+                case StreamFormat.OPEN -> {
+                    var _ = Frames.parse(frame, this::open);
+                }
+                case StreamFormat.FILE -> {
+                    var _ = Frames.parse(frame, this::beginFile);
+                }
+                case StreamFormat.DATA -> {
+                    var _ = Frames.parse(frame, this::data);
+                }
+                case StreamFormat.GET_REPLICAS -> sendReplicas();
+                default ->
+                        throw new StreamException(
+                                "unknown message type %d".formatted(frame.type()));
+            }
+        } catch (StreamException e) {
+            giveUp();
+            fail(StreamFormat.REFUSED, e);
+            throw e;
+        } catch (IOException | RuntimeException e) {
+            giveUp();
+            fail(StreamFormat.TRY_AGAIN, e);
+            throw e;
+        }
+    }
+
+    private void fail(int code, Exception e) {
+        Frames.begin(out, StreamFormat.FAILED).writeShort(code);
+        Frames.writeText(out, e.getMessage() == null ? e.toString() : e.getMessage());
+        answers.accept(Frames.end(out));
+    }
+
+    private boolean open(ByteBuffer in) throws IOException {
+        String keyspace = Frames.string(in);
+        String name = Frames.string(in);
+        if (file != null) {
+            throw new StreamException("file %s is not complete".formatted(fileName));
+        }
+        requireModify(keyspace, name);
+        if (isClusterAware) {
+            requireEpoch(in.getLong());
+        }
+        StreamTables.Stored found = tables.find(keyspace, name);
+        if (found == null) {
+            throw new StreamException("there is no table %s.%s".formatted(keyspace, name));
+        }
+        table = found;
+        byte[] header = SchemaHeader.encode(found.schema());
+        Frames.begin(out, StreamFormat.OPENED);
+        Frames.writeUuid(out, found.schema().id());
+        out.writeInt(header.length).writeBytes(header);
+        Frames.writeText(out, SnapshotText.of(found.schema(), found.keyspace()));
+        if (isClusterAware) {
+            Frames.writeUuid(out, tables.hostId());
+        } else {
+            // Given the real ranges, a version 2 sender would drop all other rows and report
+            // success. Given the whole
+            // ring, it sends them, and the ownership check fails the load.
+            out.writeShort(1).writeLong(Long.MIN_VALUE).writeLong(Long.MIN_VALUE);
+        }
+        answers.accept(Frames.end(out));
+        return true;
+    }
+
+    private ClusterState cluster() throws IOException {
+        ClusterState state = tables.cluster();
+        if (state == null) {
+            throw new IOException("the node has not joined its cluster yet");
+        }
+        return state;
+    }
+
+    /// A node that is behind may not know the table, or its own pending ranges. The sender retries.
+    private void requireEpoch(long epoch) throws IOException {
+        long applied = cluster().epoch();
+        if (applied < epoch) {
+            throw new IOException(
+                    "the node is at epoch %d of the cluster metadata, the load needs epoch %d"
+                            .formatted(applied, epoch));
+        }
+    }
+
+    /// The keyspace of the open table with the replication that it has in a state.
+    private KeyspaceSchema keyspace(ClusterState state) throws StreamException {
+        KeyspaceSchema opened = requireTable().keyspace();
+        return Objects.requireNonNullElse(state.schema().keyspace(opened.name()), opened);
+    }
+
+    private void sendReplicas() throws IOException {
+        ClusterState state = cluster();
+        ReplicaMap map = ReplicaMap.of(state, keyspace(state), tables.hostId(), tables::isUp);
+        Frames.begin(out, StreamFormat.REPLICAS).writeLong(map.epoch());
+        answers.accept(Frames.end(out.writeInt(map.nodes().size())));
+        for (ReplicaMap.Node node : map.nodes()) {
+            node.encode(Frames.begin(out, StreamFormat.NODE));
+            answers.accept(Frames.end(out));
+        }
+    }
+
+    private StreamTables.Stored requireTable() throws StreamException {
+        StreamTables.Stored open = table;
+        if (open == null) {
+            throw new StreamException("no table was opened");
+        }
+        if (open.store().isClosed()) {
+            throw new StreamException("table %s was dropped".formatted(open.schema()));
+        }
+        requireModify(open.schema().keyspace(), open.schema().name());
+        return open;
+    }
+
+    /// By the current schema, because a view may have been created since the table was opened.
+    private void requireModify(String keyspace, String name) throws StreamException {
+        StreamTables.Stored found = tables.find(keyspace, name);
+        List<TableSchema> views =
+                found == null ? List.of() : found.keyspace().viewsOf(found.schema());
+        sender.requireModify(keyspace, name, views.stream().map(TableSchema::name).toList());
+    }
+
+    private boolean beginFile(ByteBuffer in) throws IOException {
+        StreamTables.Stored into = requireTable();
+        if (file != null) {
+            throw new StreamException("file %s is not complete".formatted(fileName));
+        }
+        long bytes = in.getLong();
+        int checksum = in.getInt();
+        fileName = Frames.string(in);
+        if (bytes <= 0) {
+            throw new StreamException("file %s has %d bytes".formatted(fileName, bytes));
+        }
+        if (isThere(into, bytes, checksum)) {
+            // An earlier attempt may have stored the file and then failed to record the load.
+            tables.recordLoad(into.schema().id());
+            goOn(StreamFormat.IN_TABLE);
+            return true;
+        }
+        String refusal = tables.refusal(into.schema().keyspace());
+        if (refusal != null) {
+            throw new StreamException("the node is rejecting streamed files: " + refusal);
+        }
+        StreamReceptions.Key wanted = new StreamReceptions.Key(into.schema().id(), bytes, checksum);
+        IncomingFile begun = receptions.take(wanted);
+        requireRoom(into, bytes - (begun == null ? 0 : begun.received()));
+        if (begun == null) {
+            begun = into.store().receive();
+        }
+        file = begun;
+        key = wanted;
+        goOn(begun.received());
+        return true;
+    }
+
+    private static boolean isThere(StreamTables.Stored into, long bytes, int checksum) {
+        return into.store().sstables().stream()
+                .anyMatch(sstable ->
+                        sstable.file().bytes() == bytes && sstable.file().checksum() == checksum);
+    }
+
+    private void requireRoom(StreamTables.Stored into, long bytes) throws IOException {
+        long usable = into.store().usableBytes();
+        if (usable - bytes < tables.roomBytesMin()) {
+            throw new StreamException(
+                    ("file %s needs %.1f MiB, and the node's disk has %.1f MiB left, of which"
+                                    + " min_free_space_per_drive keeps %.1f MiB free")
+                            .formatted(
+                                    fileName,
+                                    bytes / MIB,
+                                    usable / MIB,
+                                    tables.roomBytesMin() / MIB));
+        }
+    }
+
+    private void goOn(long offset) {
+        answers.accept(Frames.end(Frames.begin(out, StreamFormat.GO_ON).writeLong(offset)));
+    }
+
+    private boolean data(ByteBuffer in) throws IOException {
+        IncomingFile to = file;
+        StreamReceptions.Key expected = key;
+        if (to == null || expected == null) {
+            throw new StreamException("received data before a file message");
+        }
+        long offset = in.getLong();
+        if (offset != to.received() || in.remaining() > expected.bytes() - offset) {
+            throw new StreamException(
+                    "received %d bytes at offset %d of %s, which has %d of %d"
+                            .formatted(
+                                    in.remaining(),
+                                    offset,
+                                    fileName,
+                                    to.received(),
+                                    expected.bytes()));
+        }
+        to.append(in);
+        answers.accept(
+                Frames.end(Frames.begin(out, StreamFormat.RECEIVED).writeLong(to.received())));
+        if (to.received() == expected.bytes()) {
+            store(to, expected);
+        }
+        return true;
+    }
+
+    private void store(IncomingFile complete, StreamReceptions.Key expected) throws IOException {
+        StreamTables.Stored into = requireTable();
+        ClusterState state = cluster();
+        TableImport checks = checks(into, state);
+        long generation = StreamFormat.NO_GENERATION;
+        try {
+            if (into.store().followers() == null) {
+                generation = complete.finish(expected.checksum(), checks).generation();
+            } else {
+                complete.read(
+                        expected.checksum(), checks, rows -> tables.write(into.store(), rows));
+            }
+        } catch (IllegalArgumentException | InvalidSchemaBytesException e) {
+            throw new StreamException("file %s: %s".formatted(fileName, e.getMessage()));
+        }
+        LOG.info(
+                "Table {}: loaded {} ({} bytes) from {} {}",
+                into.store(),
+                fileName,
+                expected.bytes(),
+                sender,
+                generation == StreamFormat.NO_GENERATION
+                        ? "through the write path, to update its views"
+                        : "as %d.sst".formatted(generation));
+        sender.audit(
+                into.schema().keyspace(),
+                into.schema().name(),
+                "bulk load of %s (%d bytes)".formatted(fileName, expected.bytes()),
+                null);
+        if (!isClusterAware && state.nodes().size() > 1) {
+            LOG.warn(
+                    "The bulk tool at {} is of an older release and loads only this node; run"
+                            + " 'helenus node repair' here if table {} has other replicas",
+                    sender,
+                    into.store());
+        }
+        file = null;
+        key = null;
+        tables.recordLoad(into.schema().id());
+        answers.accept(Frames.end(Frames.begin(out, StreamFormat.STORED).writeLong(generation)));
+    }
+
+    private TableImport checks(StreamTables.Stored into, ClusterState state)
+            throws StreamException {
+        String advice =
+                isClusterAware
+                        ? "the ring has changed during the load"
+                        : "this bulk tool is of an older release and loads only one node: use the"
+                                + " tool of the node's release";
+        return into.store()
+                .importer()
+                .checkingHeaders(header ->
+                        SchemaHeader.requireFits(SchemaHeader.decode(header), into.schema()))
+                .checkingContent(
+                        new OwnershipCheck(state, keyspace(state), tables.hostId(), advice));
+    }
+
+    private void giveUp() throws IOException {
+        IncomingFile begun = file;
+        file = null;
+        if (begun != null) {
+            begun.close();
+        }
+    }
+
+    /// The connection is gone: what has arrived is kept for the next one.
+    @Override
+    public void close() throws IOException {
+        IncomingFile begun = file;
+        StreamReceptions.Key of = key;
+        file = null;
+        if (begun != null && of != null) {
+            receptions.park(of, begun);
+        }
+    }
+}

@@ -1,0 +1,280 @@
+package io.helenus.engine.server.bulkload;
+
+import io.helenus.engine.cluster.messaging.connection.Hello;
+import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.sstable.file.BlockFile;
+import io.helenus.sstable.file.SSTableFiles;
+import io.helenus.sstable.model.ByteWriter;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.LongConsumer;
+import java.util.zip.CRC32C;
+import javax.net.ssl.SSLEngine;
+import org.jspecify.annotations.Nullable;
+
+/// The sending end of one connection. Blocks; one thread at a time. It cannot be used after an [IOException]. A
+/// [StreamException] means that a retry would fail too.
+public final class StreamSender implements AutoCloseable {
+    private static final int SILENCE_MILLIS = 6 * StreamFormat.HEARTBEAT_SECONDS * 1000;
+
+    /// A node without heartbeats is silent while it verifies and indexes a file.
+    private static final int SILENCE_WITHOUT_HEARTBEATS_MILLIS = 300_000;
+
+    /// Six hours: the deadline for one response from a node that is alive.
+    private static final int HEARTBEATS_MAX = 6 * 3600 / StreamFormat.HEARTBEAT_SECONDS;
+
+    private final TimedSocket socket;
+    private final ByteWriter frame = new ByteWriter(256);
+    private DataInputStream in;
+    private @Nullable TlsStream tls;
+    private int version;
+    private long acknowledged;
+
+    /// A table as the node describes it.
+    ///
+    /// @param header its id and column ids
+    /// @param definition CQL that creates it
+    /// @param hostId of the node; null if it is not [cluster-aware][#isClusterAware]
+    public record Table(SchemaHeader.Content header, String definition, @Nullable UUID hostId) {}
+
+    /// A file and its checksum.
+    ///
+    /// @param files from which it is read, and which decrypt it
+    /// @param name for the node's log and error messages
+    public record Source(SSTableFiles files, Path path, String name, long bytes, int checksum) {
+        /// Reads the whole file.
+        public static Source of(SSTableFiles files, Path path, String name) throws IOException {
+            CRC32C crc = new CRC32C();
+            long bytes = 0;
+            ByteBuffer part = ByteBuffer.allocate(StreamFormat.DATA_BYTES);
+            try (BlockFile file = files.open(path)) {
+                while (file.read(part, bytes) >= 0) {
+                    part.flip();
+                    bytes += part.remaining();
+                    crc.update(part);
+                    part.clear();
+                }
+            }
+            return new Source(files, path, name, bytes, (int) crc.getValue());
+        }
+    }
+
+    private StreamSender(TimedSocket socket) {
+        this.socket = socket;
+        in = new DataInputStream(socket);
+    }
+
+    /// Connects and logs in.
+    ///
+    /// @param timeoutMillis for connecting, and for each response until the login
+    /// @param tls a new client engine; null for a plain connection
+    /// @param username empty for none; it and the password are sent only if the node asks for them
+    /// @throws StreamException if the peer is no node, or refuses the connection or the login
+    /// @throws javax.net.ssl.SSLException if either side rejects the other's certificate
+    public static StreamSender connect(
+            InetSocketAddress address,
+            int timeoutMillis,
+            @Nullable SSLEngine tls,
+            String username,
+            String password)
+            throws IOException {
+        TimedSocket socket = TimedSocket.connect(address, timeoutMillis);
+        try {
+            StreamSender sender = new StreamSender(socket);
+            sender.greet(address);
+            sender.login(tls, username, password);
+            socket.setTimeout(
+                    sender.isClusterAware() ? SILENCE_MILLIS : SILENCE_WITHOUT_HEARTBEATS_MILLIS);
+            return sender;
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private void greet(InetSocketAddress address) throws IOException {
+        socket.write(Hello.hello(Hello.STREAMING).array(), Hello.BYTES);
+        byte[] answer = new byte[Hello.BYTES];
+        try {
+            in.readFully(answer);
+        } catch (EOFException e) {
+            throw new IOException(
+                    "%s closed the connection at once: is that a node's storage_port?"
+                            .formatted(address),
+                    e);
+        }
+        if (ByteWriter.getInt(answer, 0) != Hello.MAGIC) {
+            throw new StreamException(
+                    "%s is not the storage_port of a Helenus node".formatted(address));
+        }
+        if (answer[5] != Hello.ACCEPTED) {
+            throw new StreamException(
+                    answer[5] == Hello.UNKNOWN_VERSION
+                            ? "the node speaks version %d of the protocol, this program version %d"
+                                    .formatted(answer[4], Hello.VERSION)
+                            : "the node does not accept streams");
+        }
+        version = Hello.versionOf(answer);
+    }
+
+    private void login(@Nullable SSLEngine engine, String username, String password)
+            throws IOException {
+        if (version < StreamFormat.LOGIN_VERSION) {
+            if (engine != null) {
+                throw new StreamException("the node runs an older release, which has no TLS");
+            }
+            return;
+        }
+        Frames.begin(frame, StreamFormat.START).writeByte(engine == null ? 0 : 1);
+        writeFrame();
+        boolean authenticates = Frames.parse(receive(StreamFormat.STARTED), ByteBuffer::get) != 0;
+        if (engine != null) {
+            TlsStream started = TlsStream.start(socket, engine);
+            tls = started;
+            in = new DataInputStream(started);
+        }
+        Frames.begin(frame, StreamFormat.LOGIN);
+        Frames.writeString(frame, authenticates ? username : "");
+        Frames.writeString(frame, authenticates ? password : "");
+        writeFrame();
+        var _ = receive(StreamFormat.LOGGED_IN);
+    }
+
+    /// Whether the node reports its host id and the [#replicas] of a table. Every node accepts files.
+    public boolean isClusterAware() {
+        return version >= StreamFormat.CLUSTER_AWARE_VERSION;
+    }
+
+    private void writeFrame() throws IOException {
+        Frames.end(frame);
+        if (tls == null) {
+            socket.write(frame.array(), frame.length());
+        } else {
+            tls.write(frame.array(), frame.length());
+        }
+    }
+
+    private Frames.Frame receive(int type) throws IOException {
+        Frames.Frame answer = Frames.read(in);
+        for (int i = 0; answer.type() == StreamFormat.HEARTBEAT; i++) {
+            if (i == HEARTBEATS_MAX) {
+                throw new StreamException("the node is alive, but has not responded for 6 hours");
+            }
+            answer = Frames.read(in);
+        }
+        if (answer.type() == StreamFormat.FAILED) {
+            int code = Frames.parse(answer, ByteBuffer::getShort);
+            String text = Frames.parse(answer, Frames::text);
+            throw code == StreamFormat.TRY_AGAIN
+                    ? new IOException(text)
+                    : new StreamException(text);
+        }
+        return answer.require(type);
+    }
+
+    /// Selects the table for the requests that follow.
+    ///
+    /// @param epoch of the cluster state that the node must have applied; 0 for any
+    /// @throws StreamException if there is no such table
+    public Table open(String keyspace, String table, long epoch) throws IOException {
+        Frames.begin(frame, StreamFormat.OPEN);
+        Frames.writeString(frame, keyspace);
+        Frames.writeString(frame, table);
+        if (isClusterAware()) {
+            frame.writeLong(epoch);
+        }
+        writeFrame();
+        return Frames.parse(receive(StreamFormat.OPENED), this::table);
+    }
+
+    private Table table(ByteBuffer in) throws IOException {
+        UUID _ = Frames.uuid(in); // the table id, which the header has too
+        SchemaHeader.Content header = SchemaHeader.decode(Frames.bytes(in, in.getInt()));
+        String definition = Frames.text(in);
+        return new Table(header, definition, isClusterAware() ? Frames.uuid(in) : null);
+    }
+
+    /// Requests the current replicas of the open table from a [cluster-aware][#isClusterAware] node.
+    public ReplicaMap replicas() throws IOException {
+        Frames.begin(frame, StreamFormat.GET_REPLICAS);
+        writeFrame();
+        Frames.Frame head = receive(StreamFormat.REPLICAS);
+        long epoch = Frames.parse(head, ByteBuffer::getLong);
+        List<ReplicaMap.Node> nodes = new ArrayList<>();
+        for (int i = Frames.parse(head, ByteBuffer::getInt); i > 0; i--) {
+            nodes.add(Frames.parse(receive(StreamFormat.NODE), ReplicaMap.Node::decode));
+        }
+        return new ReplicaMap(epoch, nodes);
+    }
+
+    /// Sends a file; returns when it is durably in the table.
+    ///
+    /// @param progress receives the size of each chunk before it is sent; may block to limit the rate
+    /// @return false if the table already had the file
+    public boolean send(Source source, LongConsumer progress) throws IOException {
+        acknowledged = 0;
+        Frames.begin(frame, StreamFormat.FILE).writeLong(source.bytes());
+        frame.writeInt(source.checksum());
+        Frames.writeString(frame, source.name());
+        writeFrame();
+        long at = Frames.parse(receive(StreamFormat.GO_ON), ByteBuffer::getLong);
+        if (at == StreamFormat.IN_TABLE) {
+            return false;
+        }
+        if (at < 0 || at > source.bytes()) {
+            throw new StreamException(
+                    "the node asks to resume at byte %d of %d".formatted(at, source.bytes()));
+        }
+        try (BlockFile file = source.files().open(source.path())) {
+            send(file, source, at, progress);
+        }
+        var _ = receive(StreamFormat.STORED);
+        return true;
+    }
+
+    private void send(BlockFile file, Source source, long from, LongConsumer progress)
+            throws IOException {
+        long sent = from;
+        acknowledged = from;
+        while (acknowledged < source.bytes()) {
+            while (sent < source.bytes() && sent - acknowledged < StreamFormat.WINDOW_BYTES) {
+                int length = (int) Math.min(StreamFormat.DATA_BYTES, source.bytes() - sent);
+                progress.accept(length);
+                Frames.begin(frame, StreamFormat.DATA).writeLong(sent);
+                read(file, source, sent, length);
+                writeFrame();
+                sent += length;
+            }
+            acknowledged = Frames.parse(receive(StreamFormat.RECEIVED), ByteBuffer::getLong);
+        }
+    }
+
+    /// How many bytes of the last file the node is known to have, including those of earlier attempts.
+    public long acknowledged() {
+        return acknowledged;
+    }
+
+    /// Appends a chunk of the file to the frame.
+    private void read(BlockFile file, Source source, long at, int length) throws IOException {
+        frame.ensure(length + StreamFormat.CHECKSUM_BYTES);
+        ByteBuffer part = ByteBuffer.wrap(frame.array(), frame.length(), length).slice();
+        while (part.hasRemaining()) {
+            if (file.read(part, at + part.position()) < 0) {
+                throw new StreamException(source.path() + " became shorter while it was sent");
+            }
+        }
+        frame.setLength(frame.length() + length);
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}

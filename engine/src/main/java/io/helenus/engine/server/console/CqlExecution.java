@@ -1,0 +1,177 @@
+package io.helenus.engine.server.console;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.Recipient;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.web.WebApplication;
+import io.helenus.engine.server.admin.web.WebApplication.Response;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.json.Json;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.Arrays;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/// Runs one statement from the CQL editor as a native connection of the same role would, and returns one page. It uses
+/// the same handler, so permissions, guardrails, masking and the audit log apply.
+final class CqlExecution implements RequestHandler.Completion, Recipient {
+    private static final Set<String> PARAMETERS =
+            Set.of("statement", "keyspace", "consistency", "page_size", "paging_state");
+    private static final int PROTOCOL_VERSION = 5;
+    private static final long PAGE_ROWS = 100;
+    private static final long PAGE_ROWS_MAX = 5_000;
+    private static final int PAGE_BYTES = 1 << 20;
+
+    /// For a single row, or a result that cannot be paged. Its JSON takes several times as much heap.
+    private static final int RESULT_BYTES_MAX = 4 << 20;
+
+    private final RequestHandler handler;
+    private final LongSupplier nanoTime;
+    private final BooleanSupplier isClosed;
+    private final String statement;
+    private final Request request = new Request();
+    private final long startNanos;
+    private final CompletableFuture<Response> response = new CompletableFuture<>();
+
+    /// @throws AdminException if a parameter is invalid
+    CqlExecution(
+            WebApplication.Request http,
+            RequestHandler handler,
+            RequestBudget budget,
+            LongSupplier nanoTime) {
+        this.handler = handler;
+        this.nanoTime = nanoTime;
+        isClosed = http.isClosed();
+        startNanos = nanoTime.getAsLong();
+
+        AdminRequest parameters = AdminRequest.ofBody(http.body(), PARAMETERS);
+        statement = parameters.requiredText("statement");
+        ClientState client =
+                new ClientState(
+                        http.client().getAddress().getHostAddress()
+                                + ":"
+                                + http.client().getPort());
+        String role = http.role();
+        if (role != null) {
+            client.logIn(role);
+        }
+        parameters.text("keyspace").ifPresent(client::useKeyspace);
+        request.reset(PROTOCOL_VERSION, client);
+        request.values.reset(new byte[0]);
+        request.consistency = consistency(parameters.text("consistency").orElse("LOCAL_ONE"));
+        request.pageSize = pageSize(parameters.whole("page_size").orElse(PAGE_ROWS));
+        request.pagingState =
+                parameters.text("paging_state").map(CqlExecution::pagingState).orElse(null);
+        request.pageBytesMax = PAGE_BYTES;
+        request.recipient = this;
+        request.budget = budget;
+    }
+
+    private static ConsistencyLevel consistency(String name) {
+        try {
+            return ConsistencyLevel.valueOf(name);
+        } catch (IllegalArgumentException _) {
+            throw AdminException.invalid(
+                    "parameter 'consistency' is '%s', must be one of %s"
+                            .formatted(name, Arrays.toString(ConsistencyLevel.values())));
+        }
+    }
+
+    private static int pageSize(long rows) {
+        if (rows < 1 || rows > PAGE_ROWS_MAX) {
+            throw AdminException.invalid(
+                    "parameter 'page_size' is %d, must be from 1 to %d"
+                            .formatted(rows, PAGE_ROWS_MAX));
+        }
+        return (int) rows;
+    }
+
+    private static byte[] pagingState(String hex) {
+        try {
+            return HexFormat.of().parseHex(hex);
+        } catch (IllegalArgumentException _) {
+            throw AdminException.invalid("parameter 'paging_state' must be hexadecimal");
+        }
+    }
+
+    /// Runs off the admin threads, so that slow statements cannot hold up `nodetool`.
+    CompletionStage<Response> start(Executor requestThreads) {
+        try {
+            requestThreads.execute(this::run);
+        } catch (RejectedExecutionException e) {
+            failed(
+                    new CqlException(
+                            ErrorCode.OVERLOADED, "The node is overloaded: " + e.getMessage()));
+        }
+        return response;
+    }
+
+    private void run() {
+        try (RequestAccount account = request.openAccount();
+                RequestAccount.Scope _ = account.enter()) {
+            ByteWriter body = new ByteWriter(1024);
+            switch (handler.query(statement, request, body, true, this)) {
+                case DONE -> done(body.toArray(), request.warnings());
+                case LATER -> {}
+                case NEEDS_IO, ASKED ->
+                        throw new IllegalStateException(
+                                "A request was deferred for I/O on a thread that may block");
+            }
+        } catch (CqlException e) {
+            failed(e);
+        } catch (RuntimeException | StackOverflowError e) {
+            boolean _ = response.completeExceptionally(e);
+        }
+    }
+
+    @Override
+    public void done(byte[] body, List<String> warnings) {
+        long micros = TimeUnit.NANOSECONDS.toMicros(nanoTime.getAsLong() - startNanos);
+        try {
+            Json result = ResultJson.of(body).putTexts("warnings", warnings).put("micros", micros);
+            boolean _ = response.complete(Response.json(200, result));
+        } catch (CqlException e) {
+            failed(e);
+        } catch (RuntimeException e) {
+            boolean _ = response.completeExceptionally(e);
+        }
+    }
+
+    @Override
+    public void failed(CqlException error) {
+        Json body = Json.object().put("error", error.getMessage()).put("code", error.code().name());
+        boolean _ =
+                response.complete(
+                        Response.json(error.code() == ErrorCode.UNAUTHORIZED ? 403 : 400, body));
+    }
+
+    @Override
+    public boolean hasLeft() {
+        return isClosed.getAsBoolean();
+    }
+
+    @Override
+    public long room(long bytes, int rows, boolean canEnd) {
+        if (bytes > RESULT_BYTES_MAX && !(canEnd && rows > 1)) {
+            throw CqlException.invalid(
+                    "The result has %d bytes or more, and the console shows at most %d: select less, or use cqlsh"
+                            .formatted(bytes, RESULT_BYTES_MAX));
+        }
+        return RESULT_BYTES_MAX;
+    }
+}

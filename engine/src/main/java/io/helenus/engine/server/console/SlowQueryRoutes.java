@@ -1,0 +1,40 @@
+package io.helenus.engine.server.console;
+
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.metrics.SlowQueries;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Serves `GET /v1/slow-queries`: the latest slow statements that this node coordinated. Stateless.
+public final class SlowQueryRoutes {
+    private SlowQueryRoutes() {}
+
+    public static List<AdminRoute> of(SlowQueries slow) {
+        return List.of(
+                new AdminRoute(
+                        "GET",
+                        "/v1/slow-queries",
+                        Set.of(),
+                        _ -> CompletableFuture.completedStage(json(slow))));
+    }
+
+    private static Json json(SlowQueries slow) {
+        return Json.object()
+                .put("threshold_micros", slow.thresholdMicros())
+                .put(
+                        "queries",
+                        new Json.Items(slow.recent().stream().map(SlowQueryRoutes::json).toList()));
+    }
+
+    private static Json json(SlowQueries.Summary query) {
+        return Json.object()
+                .put("statement", query.statement())
+                .put("count", query.count())
+                .put("max_micros", query.maxMicros())
+                .put("rows", query.rows())
+                .put("client", query.client())
+                .put("age_millis", query.ageMillis());
+    }
+}

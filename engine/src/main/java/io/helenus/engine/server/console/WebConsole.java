@@ -1,0 +1,107 @@
+package io.helenus.engine.server.console;
+
+import io.helenus.cql.StatementSplitter;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.web.WebApplication;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.budget.RequestBudget;
+import io.helenus.engine.util.json.Json;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Routes the console's requests; the package lists them. Any thread.
+public final class WebConsole implements WebApplication {
+    /// What one statement of a split text takes, as objects and in the response.
+    private static final long STATEMENT_BYTES = 640;
+
+    private final Supplier<@Nullable RequestHandler> handler;
+    private final Executor requestThreads;
+    private final RequestBudget budget;
+    private final LongSupplier nanoTime;
+
+    /// @param handler the one that native connections use; null while the native transport is not running
+    /// @param requestThreads may wait for disks and other nodes
+    public WebConsole(
+            Supplier<@Nullable RequestHandler> handler,
+            Executor requestThreads,
+            RequestBudget budget,
+            LongSupplier nanoTime) {
+        this.budget = budget;
+        this.handler = handler;
+        this.requestThreads = requestThreads;
+        this.nanoTime = nanoTime;
+    }
+
+    @Override
+    public CompletionStage<Response> respond(Request request) throws IOException {
+        String name =
+                request.path().equals("/")
+                        ? "index.html"
+                        : request.path().substring(PREFIX.length());
+        boolean takesPost = name.equals("cql") || name.equals("split");
+        String method = takesPost ? "POST" : "GET";
+        if (!request.method().equals(method)) {
+            throw new AdminException(
+                    AdminException.Reason.NO_METHOD,
+                    "%s takes %s, not %s".formatted(request.path(), method, request.method()));
+        }
+        return switch (name) {
+            case "cql" -> execute(request);
+            case "split" -> json(split(request));
+            case "session" -> json(Json.object().put("role", request.role()));
+            default -> CompletableFuture.completedStage(ConsoleFiles.read(name));
+        };
+    }
+
+    @Override
+    public RequestBudget budget() {
+        return budget;
+    }
+
+    private static CompletionStage<Response> json(Json body) {
+        return CompletableFuture.completedStage(Response.json(200, body));
+    }
+
+    private CompletionStage<Response> execute(Request request) {
+        RequestHandler serving = handler.get();
+        if (serving == null) {
+            throw AdminException.conflict(
+                    "This node does not serve CQL now: its native transport is not running");
+        }
+        return new CqlExecution(request, serving, budget, nanoTime).start(requestThreads);
+    }
+
+    /// The statements of the editor's text. The last one needs no semicolon.
+    private static Json split(Request request) {
+        String text = AdminRequest.ofBody(request.body(), Set.of("text")).text("text").orElse("");
+        Charge.memory(
+                STATEMENT_BYTES * text.chars().filter(c -> c == ';').count(),
+                "the statements of the text");
+        StatementSplitter.Split split = StatementSplitter.split(text);
+        List<Json> statements = new ArrayList<>();
+        for (StatementSplitter.Statement statement : split.statements()) {
+            statements.add(statement(statement.text(), statement.start()));
+        }
+        if (!split.rest().isEmpty()) {
+            statements.add(statement(split.rest(), text.lastIndexOf(split.rest())));
+        }
+        return Json.object().put("statements", new Json.Items(statements));
+    }
+
+    private static Json statement(String text, int start) {
+        return Json.object()
+                .put("text", text)
+                .put("start", start)
+                .put("end", start + text.length());
+    }
+}

@@ -1,0 +1,25 @@
+/// The web console on the admin port. Its pages are plain ES modules in this package's resources, which poll `GET`
+/// routes of [io.helenus.engine.server.admin] and run CQL. The node does no work for the console between requests.
+///
+/// Admin threads call [io.helenus.engine.server.console.WebConsole] and the routes; CQL runs on the node's request threads.
+/// These paths need a login and no permission, and are not a public API:
+///
+/// | method | path | body | response |
+/// |---|---|---|---|
+/// | GET | `/`, `/console/FILE` | | the page and its files |
+/// | GET | `/console/session` | | `role` |
+/// | POST | `/console/split` | `text` | `statements`, each with `text`, `start` and `end` |
+/// | POST | `/console/cql` | `statement`, `keyspace`, `consistency`, `page_size`, `paging_state` | `columns`, `rows`, `paging_state`, `keyspace`, `warnings`, `micros`; or `error` and `code` |
+///
+/// The admin port usually listens on loopback, so a browser reaches one node only.
+/// [io.helenus.engine.server.console.ClusterCollector] fetches the other nodes' data with the verb `ADMIN_READ`, from peers with
+/// internode version 4. Both payloads are UTF-8:
+///
+/// | message | payload |
+/// |---|---|
+/// | request | names of reports, separated by commas |
+/// | response | a JSON object with `uptime_millis` and a member for each report that the node has |
+@NullMarked
+package io.helenus.engine.server.console;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,137 @@
+package io.helenus.engine.server.monitoring;
+
+import io.helenus.engine.util.http.HttpConnection;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.GZIPOutputStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One connection to the metrics port: reads one request, responds and closes. Netty's decoder limits the request line
+/// to 4 KiB and the headers to 8 KiB; a body is discarded. Confined to the event loop, except for [#scrape].
+final class MetricsConnection extends HttpConnection<Object> {
+    private static final Logger LOG = LoggerFactory.getLogger(MetricsConnection.class);
+    private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
+
+    private final MetricsServer.Shared shared;
+    private boolean hasRequest;
+
+    private MetricsConnection(Channel channel, MetricsServer.Shared shared) {
+        super(channel);
+        this.shared = shared;
+    }
+
+    static void install(Channel channel, MetricsServer.Shared shared) {
+        Runnable close =
+                () -> {
+                    var _ = channel.close();
+                };
+        Future<?> deadline =
+                channel.eventLoop()
+                        .schedule(close, shared.deadline().toNanos(), TimeUnit.NANOSECONDS);
+        var _ = channel.closeFuture().addListener(_ -> deadline.cancel(false));
+        channel.pipeline().addLast(new HttpServerCodec(), new MetricsConnection(channel, shared));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, Object message) {
+        if (!(message instanceof HttpRequest request)) {
+            return;
+        }
+        if (hasRequest) { // the codec keeps an entry for each pipelined request
+            channel.config().setAutoRead(false);
+            return;
+        }
+        hasRequest = true;
+        if (request.decoderResult().isFailure()) {
+            send(text(HttpResponseStatus.BAD_REQUEST, "not a valid HTTP request"));
+        } else if (request.method().equals(HttpMethod.GET)
+                || request.method().equals(HttpMethod.HEAD)) {
+            serve(request);
+        } else {
+            FullHttpResponse refusal =
+                    text(HttpResponseStatus.METHOD_NOT_ALLOWED, "this port takes GET and HEAD");
+            refusal.headers().set(HttpHeaderNames.ALLOW, "GET, HEAD");
+            send(refusal);
+        }
+    }
+
+    private void serve(HttpRequest request) {
+        switch (request.uri().split("\\?", 2)[0]) {
+            case "/health/live" -> send(text(HttpResponseStatus.OK, "live"));
+            case "/health/ready" -> {
+                String reason = shared.source().unreadyReason();
+                send(
+                        reason == null
+                                ? text(HttpResponseStatus.OK, "ready")
+                                : text(
+                                        HttpResponseStatus.SERVICE_UNAVAILABLE,
+                                        "not ready: " + reason));
+            }
+            case "/metrics" ->
+                    submitScrape(
+                            request.headers()
+                                    .containsValue(
+                                            HttpHeaderNames.ACCEPT_ENCODING,
+                                            HttpHeaderValues.GZIP,
+                                            true));
+            default ->
+                    send(
+                            text(
+                                    HttpResponseStatus.NOT_FOUND,
+                                    "the paths are /metrics, /health/live and /health/ready"));
+        }
+    }
+
+    private void submitScrape(boolean compresses) {
+        try {
+            shared.scraper().execute(() -> scrape(compresses));
+            shared.scrapes().admit(channel);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Rejected a scrape from {}", channel.remoteAddress(), e);
+            send(
+                    text(
+                            HttpResponseStatus.SERVICE_UNAVAILABLE,
+                            "too many scrapes, or shutting down"));
+        }
+    }
+
+    /// On the scrape executor.
+    private void scrape(boolean compresses) {
+        if (!channel.isActive()) {
+            return;
+        }
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        try (OutputStream out = compresses ? new GZIPOutputStream(body) : body) {
+            PrometheusText.write(shared.source().snapshot(), out);
+        } catch (IOException | RuntimeException e) {
+            LOG.error("Formatting the metrics failed", e);
+            send(text(HttpResponseStatus.INTERNAL_SERVER_ERROR, "failed; see the node's log"));
+            return;
+        }
+        FullHttpResponse response =
+                response(HttpResponseStatus.OK, PrometheusText.contentType(), body.toByteArray());
+        if (compresses) {
+            response.headers().set(HttpHeaderNames.CONTENT_ENCODING, HttpHeaderValues.GZIP);
+        }
+        send(response);
+    }
+
+    private static FullHttpResponse text(HttpResponseStatus status, String line) {
+        return response(status, PLAIN_TEXT, (line + "\n").getBytes(StandardCharsets.UTF_8));
+    }
+}

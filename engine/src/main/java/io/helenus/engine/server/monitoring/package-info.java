@@ -1,0 +1,18 @@
+/// The metrics port: `/metrics` for Prometheus, and the probes `/health/live` and `/health/ready`. Plain HTTP/1.1,
+/// read-only and without authentication. `tools/MONITORING.md` is the manual.
+///
+/// | class | role |
+/// |---|---|
+/// | [MetricsOptions] | the address, and the limit on per-table series |
+/// | [MetricsServer] | listens, and bounds connections and scrapes |
+/// | `MetricsConnection` | reads one request, responds and closes |
+/// | `PrometheusText` | formats a snapshot with Prometheus' Java client, which the first scrape loads |
+/// | [Readiness] | decides whether the node should get client requests |
+/// | [MetricsRoute] | the same metrics as JSON on the admin port, for `nodetool metrics` |
+///
+/// The port has its own event loop (`helenus-metrics-loop`), which answers probes directly, so that neither client load
+/// nor a scrape delays them. Scrapes run one at a time on `helenus-metrics`, which exits when idle.
+@NullMarked
+package io.helenus.engine.server.monitoring;
+
+import org.jspecify.annotations.NullMarked;

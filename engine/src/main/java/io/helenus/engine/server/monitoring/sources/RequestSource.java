@@ -1,0 +1,123 @@
+package io.helenus.engine.server.monitoring.sources;
+
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.storage.TableName;
+import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.metrics.RequestCounts;
+import io.helenus.engine.util.metrics.registry.Histogram;
+import io.helenus.engine.util.metrics.registry.MetricFamily;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.metrics.registry.MetricSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+
+/// Client requests by table, operation and consistency level. One thread at a time.
+///
+/// Each snapshot adds a table's new requests to the series that the table has at that moment. No counter therefore
+/// falls or jumps when a table is dropped, or gains or loses its own series.
+final class RequestSource implements MetricSource {
+    private record Drained(TableName name, List<RequestCounts.Increase> increases) {}
+
+    private record Known(TableName name, RequestCounts counts) {}
+
+    private final StorageEngine storage;
+    private final TableSeries series;
+
+    /// The node-wide series, and those of [TableSeries#OTHER].
+    private final MetricSnapshot shared = new MetricSnapshot();
+
+    private final Map<UUID, MetricSnapshot> own = new HashMap<>();
+
+    /// The tables of the last snapshot. One that has been dropped since is drained once more.
+    private final Map<UUID, Known> known = new HashMap<>();
+
+    RequestSource(StorageEngine storage, TableSeries series) {
+        this.storage = storage;
+        this.series = series;
+    }
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        List<Drained> drained = new ArrayList<>();
+        List<TableSeries.Usage> usages = new ArrayList<>();
+        for (TableStore table : storage.tables()) {
+            known.put(table.name().id(), new Known(table.name(), table.metrics().requests()));
+        }
+        for (Known table : List.copyOf(known.values())) {
+            UUID id = table.name.id();
+            List<RequestCounts.Increase> increases = table.counts.drain();
+            drained.add(new Drained(table.name, increases));
+            TableStore store = storage.table(id);
+            if (store == null) {
+                known.remove(id);
+            } else {
+                long requests =
+                        increases.stream().mapToLong(each -> each.latencies().count()).sum();
+                usages.add(new TableSeries.Usage(id, requests, TableSource.diskBytes(store)));
+            }
+        }
+        series.update(usages, storage.nanoTime());
+        own.keySet().removeIf(id -> !series.isChosen(id));
+        drained.forEach(table -> table.increases.forEach(each -> add(table.name, each)));
+        out.addAll(shared);
+        own.values().forEach(out::addAll);
+    }
+
+    private void add(TableName name, RequestCounts.Increase increase) {
+        String operation = Labels.of(increase.operation());
+        String level = Objects.requireNonNull(ConsistencyLevel.of(increase.consistency())).name();
+        Histogram latencies = increase.latencies();
+        shared.histogram(
+                        "helenus_request_duration_seconds",
+                        "Latency of the client requests that this node has coordinated.",
+                        "operation",
+                        "consistency")
+                .add(latencies, operation, level);
+        MetricSnapshot target =
+                series.isChosen(name.id())
+                        ? own.computeIfAbsent(name.id(), _ -> new MetricSnapshot())
+                        : shared;
+        String[] table = series.labels(name);
+        target.histogram(
+                        "helenus_table_request_duration_seconds",
+                        "Latency of the client requests that this node has coordinated, by table.",
+                        "keyspace",
+                        "table",
+                        "operation")
+                .add(latencies, table[0], table[1], operation);
+        target.counter(
+                        "helenus_requests_total",
+                        "Client requests that this node has coordinated, failed ones included.",
+                        "keyspace",
+                        "table",
+                        "operation",
+                        "consistency")
+                .add(latencies.count(), table[0], table[1], operation, level);
+        MetricFamily errors =
+                target.counter(
+                        "helenus_request_errors_total",
+                        "Client requests that failed, by the native protocol's error code.",
+                        "keyspace",
+                        "table",
+                        "operation",
+                        "consistency",
+                        "error");
+        for (ErrorCode code : ErrorCode.values()) {
+            if (increase.errors(code) > 0) {
+                errors.add(
+                        increase.errors(code),
+                        table[0],
+                        table[1],
+                        operation,
+                        level,
+                        Labels.of(code));
+            }
+        }
+    }
+}

@@ -1,0 +1,81 @@
+package io.helenus.engine.server.monitoring.sources;
+
+import io.helenus.commitlog.CommitLogStats;
+import io.helenus.engine.compaction.Compactions;
+import io.helenus.engine.storage.StorageEngine;
+import io.helenus.engine.util.metrics.registry.MetricFamily;
+import io.helenus.engine.util.metrics.registry.MetricSnapshot;
+import io.helenus.engine.util.metrics.registry.MetricSource;
+import io.helenus.sstable.cache.BlockCache;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/// Node-wide metrics of memtables, the commit log, the block cache, compaction and the disks.
+record StorageSource(NodeSources.Components components) implements MetricSource {
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    @Override
+    public void collect(MetricSnapshot out) {
+        StorageEngine storage = components.storage();
+        out.gauge("helenus_memtable_bytes", "Size of all memtables.").add(storage.memtableBytes());
+        out.gauge("helenus_memtable_limit_bytes", "The limit on the size of all memtables.")
+                .add(storage.options().memtableBytesMax());
+        out.gauge("helenus_writes_rejected", "1 while the node rejects all writes.")
+                .add(storage.writeRefusal() == null ? 0 : 1);
+        CommitLogStats log = storage.logStats();
+        if (log != null) {
+            commitLog(out, log);
+        }
+        cache(out, storage.blockCache().statistics());
+        compaction(out, components.compactions());
+        disks(out, storage); // last, as a broken disk makes it fail
+    }
+
+    private static void commitLog(MetricSnapshot out, CommitLogStats log) {
+        out.gauge("helenus_commitlog_bytes", "Size of the commit log segments.")
+                .add(log.totalBytes());
+        out.gauge(
+                        "helenus_commitlog_unsynced_bytes",
+                        "Bytes that are appended and not fsynced yet.")
+                .add(log.unforcedBytes());
+        out.counter("helenus_commitlog_syncs_total", "Fsyncs of the commit log.").add(log.forces());
+        out.counter("helenus_commitlog_sync_seconds_total", "Time spent in these fsyncs.")
+                .add(log.forceNanos() / NANOS_PER_SECOND);
+    }
+
+    private static void cache(MetricSnapshot out, BlockCache.Statistics cache) {
+        out.counter("helenus_block_cache_lookups_total", "Lookups in the block cache.", "result")
+                .add(cache.hits(), "hit")
+                .add(cache.misses(), "miss");
+        out.counter("helenus_block_cache_evictions_total", "Blocks evicted from the block cache.")
+                .add(cache.evictions());
+        out.gauge("helenus_block_cache_bytes", "Size of the block cache.").add(cache.bytes());
+        out.gauge("helenus_block_cache_limit_bytes", "The limit on the size of the block cache.")
+                .add(cache.bytesMax());
+    }
+
+    private static void compaction(MetricSnapshot out, Compactions compactions) {
+        Compactions.Totals totals = compactions.totals();
+        out.counter("helenus_compactions_total", "Compactions that have ended.", "outcome")
+                .add(totals.completed(), "completed")
+                .add(totals.aborted(), "aborted");
+        out.counter("helenus_compaction_read_bytes_total", "Bytes read by compactions.")
+                .add(totals.bytes());
+        out.gauge("helenus_compactions_running", "Compactions in progress.")
+                .add(compactions.running().size());
+    }
+
+    private void disks(MetricSnapshot out, StorageEngine storage) {
+        MetricFamily free =
+                out.gauge(
+                        "helenus_disk_free_bytes",
+                        "Free space on a directory's disk.",
+                        "directory");
+        try {
+            free.add(storage.files().usableBytes(components.dataDirectory()), "data");
+            free.add(storage.files().usableBytes(components.commitLogDirectory()), "commitlog");
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot determine the free disk space", e);
+        }
+    }
+}

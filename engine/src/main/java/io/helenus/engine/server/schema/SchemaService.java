@@ -1,0 +1,403 @@
+package io.helenus.engine.server.schema;
+
+import io.helenus.cql.ast.SchemaStatement;
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterPlanner;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.cluster.auth.RoleChange;
+import io.helenus.engine.cluster.proposal.StatementProposer;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.SchemaAuthority;
+import io.helenus.engine.query.guardrails.GuardrailCheck;
+import io.helenus.engine.query.guardrails.SchemaGuardrails;
+import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaChange;
+import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.ViewSchema;
+import io.helenus.engine.schema.ddl.DdlAnalyzer;
+import io.helenus.engine.schema.ddl.DdlContext;
+import io.helenus.engine.schema.ddl.DdlPlan;
+import io.helenus.engine.schema.ddl.FunctionSupport;
+import io.helenus.engine.schema.ddl.ViewSupport;
+import io.helenus.engine.schema.system.SystemSchema;
+import io.helenus.engine.server.transport.EventSink;
+import io.helenus.engine.server.transport.ServerEvent;
+import io.helenus.engine.storage.metadatalog.MetadataHistory;
+import io.helenus.engine.storage.metadatalog.SchemaListener;
+import io.helenus.engine.storage.metadatalog.SchemaStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Serves the schema that the cluster has committed. Proposes DDL statements to the metadata log and, when a change
+/// is applied, updates the stored tables and sends schema change events to clients. Any thread, unless noted.
+public final class SchemaService implements SchemaAuthority, SchemaListener {
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaService.class);
+
+    private static final Duration MAJORITY_WAIT = Duration.ofMillis(600);
+    private static final int DEFAULT_REPLICATION_FACTOR = 1;
+
+    private final LocalMetadata metadata;
+    private final StatementProposer proposer;
+    private final SchemaStore store;
+    private final TableLifecycle tables;
+    private final EventSink events;
+    private final LongSupplier wallMicros;
+    private final Supplier<UUID> tableIds;
+    private final boolean allowUnsafeExpiration;
+    private final FunctionSupport functions;
+    private final ViewSupport views;
+
+    // Written by the thread that applies what was agreed on.
+    private volatile long failedEpoch = -1;
+    private volatile @Nullable RuntimeException applyFailure;
+
+    private SchemaService(
+            LocalMetadata metadata,
+            TableLifecycle tables,
+            EventSink events,
+            LongSupplier wallMicros,
+            Supplier<UUID> tableIds,
+            boolean allowUnsafeExpiration,
+            FunctionSupport functions,
+            ViewSupport views) {
+        this.functions = functions;
+        this.views = views;
+        this.metadata = metadata;
+        proposer =
+                new StatementProposer(
+                        metadata.service(),
+                        MAJORITY_WAIT,
+                        "The schema was not changed",
+                        "It is not known whether the schema was changed, and it may be changed later: %s. Check the schema before you retry");
+        store = metadata.newSchemaStore();
+        this.tables = tables;
+        this.events = events;
+        this.wallMicros = wallMicros;
+        this.tableIds = tableIds;
+        this.allowUnsafeExpiration = allowUnsafeExpiration;
+    }
+
+    /// Opens all tables of the schema.
+    ///
+    /// @throws IOException if the directory cannot be read
+    public static SchemaService open(
+            LocalMetadata metadata,
+            TableLifecycle tables,
+            LongSupplier wallMicros,
+            TimeUuids uuids,
+            EventSink events,
+            boolean allowUnsafeExpiration,
+            FunctionSupport functions,
+            ViewSupport views)
+            throws IOException {
+        SchemaService schema =
+                new SchemaService(
+                        metadata,
+                        tables,
+                        events,
+                        wallMicros,
+                        () -> new UUID(uuids.nextMostSignificant(), uuids.leastSignificant()),
+                        allowUnsafeExpiration,
+                        functions,
+                        views);
+        tables.openAll(schema.current());
+        tables.openOwn(schema.current());
+        List<MetadataHistory.Dropped> dropped = metadata.dropped(schema.store);
+        tables.openHalfDropped(dropped);
+        tables.expectLog(schema.current(), dropped);
+        schema.store.addListener(schema);
+        metadata.service().addListener((_, after) -> schema.install(after));
+        return schema;
+    }
+
+    /// After a replay: a snapshot of a table whose drop is finished now has all of it.
+    public void afterReplay() throws IOException {
+        if (tables.finishDrops()) {
+            metadata.service().cleanedUp();
+        }
+        tables.finishTruncations(current());
+        if (metadata.hasOthers()) {
+            tables.createOwn(current());
+        } else {
+            tables.createNeeded(current());
+        }
+    }
+
+    /// Has the tables of `system_traces` be there; waits for it.
+    public void requireTraces() {
+        for (TableSchema table : SystemSchema.traces()) {
+            if (!tables.has(table)) {
+                metadata.apply(() -> tables.createTraces(current()));
+                return;
+            }
+        }
+    }
+
+    @Override
+    public Schema current() {
+        return store.schema();
+    }
+
+    /// The listener is called after the tables of a new schema have been opened.
+    public void addListener(SchemaListener listener) {
+        store.addListener(listener);
+    }
+
+    public UUID hostId() {
+        return metadata.service().hostId();
+    }
+
+    public List<Long> tokens() {
+        return metadata.tokens();
+    }
+
+    /// What was agreed on becomes what is served; a failure is told to whoever asked for the change.
+    private void install(ClusterState state) {
+        try {
+            if (state.nodes().size() > 1) {
+                tables.createOwn(current());
+            }
+            if (beginsIncarnation(current(), state.schema())) {
+                // A replica must not receive a mutation of the new incarnation before it has
+                // emptied the table.
+                metadata.service().announce(state.epoch());
+            }
+            var _ = store.install(state.schema());
+        } catch (RuntimeException e) {
+            LOG.error("The schema of epoch {} could not be fully applied", state.epoch(), e);
+            failedEpoch = state.epoch();
+            applyFailure = e;
+        }
+    }
+
+    private static boolean beginsIncarnation(Schema before, Schema after) {
+        return before.epoch() != after.epoch()
+                && after.keyspaces().values().stream()
+                        .flatMap(keyspace -> keyspace.tables().values().stream())
+                        .anyMatch(table -> table.incarnation() > before.epoch());
+    }
+
+    @Override
+    public @Nullable CompletionStage<?> truncate(TableSchema table, Duration timeout) {
+        CompletionStage<Long> committed =
+                new TableTruncation(metadata.service(), metadata.timer(), metadata.service()::isUp)
+                        .begin(table, timeout);
+        return committed == null ? null : committed.thenAccept(this::requireApplied);
+    }
+
+    private void requireApplied(long epoch) {
+        RuntimeException failure = applyFailure;
+        if (failedEpoch == epoch && failure != null) {
+            throw failure;
+        }
+    }
+
+    @Override
+    public CompletionStage<Applied> apply(
+            SchemaStatement statement,
+            @Nullable String currentKeyspace,
+            @Nullable GuardrailCheck guardrails,
+            Author author) {
+        Definition definition =
+                new Definition(
+                        (schema, context) ->
+                                new DdlAnalyzer(schema, context, currentKeyspace)
+                                        .analyze(statement),
+                        guardrails,
+                        author);
+        if (statement instanceof SchemaStatement.CreateFunction
+                || statement instanceof SchemaStatement.CreateView) {
+            // Functions are compiled here, where that may take its time: the result is known when
+            // the
+            // change is planned.
+            try {
+                var _ = definition.plan(metadata.service().state());
+            } catch (CqlException _) {
+                // Told when it is planned for all nodes, if it is still so then.
+            }
+        }
+        return propose(definition);
+    }
+
+    /// Commits a change that no single DDL statement describes.
+    ///
+    /// @param planner called for each schema that the change is tried on
+    public CompletionStage<Applied> apply(
+            BiFunction<Schema, DdlContext, DdlPlan> planner,
+            @Nullable GuardrailCheck guardrails,
+            Author author) {
+        return propose(new Definition(planner, guardrails, author));
+    }
+
+    private CompletionStage<Applied> propose(Definition definition) {
+        return proposer.propose(definition)
+                .whenComplete((_, failure) -> logUnavailable(failure))
+                .thenCompose(result -> finish(result, definition.plan()));
+    }
+
+    private static void logUnavailable(@Nullable Throwable failure) {
+        if (failure != null && failure.getCause() instanceof CqlException.Unavailable e) {
+            LOG.warn("{}", e.getMessage());
+        }
+    }
+
+    /// A DDL statement, planned anew for each state that it is tried on.
+    private final class Definition implements ClusterPlanner {
+        private final BiFunction<Schema, DdlContext, DdlPlan> planner;
+        private final @Nullable GuardrailCheck guardrails;
+        private final Author author;
+        private volatile @Nullable DdlPlan plan; // the last one, which is the one that counts
+
+        Definition(
+                BiFunction<Schema, DdlContext, DdlPlan> planner,
+                @Nullable GuardrailCheck guardrails,
+                Author author) {
+            this.author = author;
+            this.guardrails = guardrails;
+            this.planner = planner;
+        }
+
+        @Override
+        public @Nullable ClusterTransformation plan(ClusterState state) {
+            if (state.node(hostId()) == null) {
+                throw CqlException.invalid(
+                        "Node %s is no longer a member of this cluster".formatted(hostId()));
+            }
+            Map<String, Integer> nodes = new HashMap<>();
+            for (ClusterNode node : state.nodes().values()) {
+                nodes.merge(node.location().dataCenter(), 1, Integer::sum);
+            }
+            Set<UUID> freshIds = new HashSet<>();
+            Supplier<UUID> ids =
+                    () -> {
+                        UUID id = tableIds.get();
+                        freshIds.add(id);
+                        return id;
+                    };
+            DdlContext context =
+                    new DdlContext(
+                            nodes,
+                            DEFAULT_REPLICATION_FACTOR,
+                            wallMicros,
+                            ids,
+                            allowUnsafeExpiration,
+                            functions,
+                            views);
+            Schema schema = state.schema();
+            author.authorization().accept(schema);
+            DdlPlan made = planner.apply(schema, context);
+            SchemaTransformation transformation = made.transformation();
+            if (transformation instanceof SchemaTransformation.CreateTable(var table)) {
+                long first = firstIncarnation(table, freshIds.contains(table.id()), state);
+                transformation = new SchemaTransformation.CreateTable(table.withIncarnation(first));
+            }
+            if (transformation != null) {
+                tables.requireUsable(schema, schema.apply(transformation));
+                if (guardrails != null) {
+                    List<String> warnings =
+                            new ArrayList<>(
+                                    SchemaGuardrails.check(guardrails, schema, transformation));
+                    warnings.addAll(made.warnings());
+                    made = new DdlPlan(transformation, warnings);
+                }
+            }
+            plan = made;
+            return transformation == null ? null : withCreatorGrants(transformation, state);
+        }
+
+        /// A dropped table may have had the id, unless it is fresh. A view shares the incarnation of its base table,
+        /// because a view update has the epoch of its base write.
+        private static long firstIncarnation(
+                TableSchema table, boolean isIdFresh, ClusterState state) {
+            ViewSchema view = table.view();
+            if (view != null) {
+                return Objects.requireNonNull(state.schema().table(view.baseId())).incarnation();
+            }
+            return isIdFresh || state.featureLevel() < FeatureLevel.SIX
+                    ? 0
+                    : state.schema().epoch() + 1;
+        }
+
+        /// A view gets none: its permissions are those of its base table.
+        private ClusterTransformation withCreatorGrants(
+                SchemaTransformation transformation, ClusterState state) {
+            String role = author.role();
+            List<RoleChange> grants = new ArrayList<>();
+            if (role != null
+                    && state.roles().role(role) != null
+                    && !(transformation instanceof SchemaTransformation.CreateTable(var table)
+                            && table.isView())) {
+                for (Resource created : Resource.createdBy(transformation.change())) {
+                    grants.add(RoleChange.Grant.all(role, created));
+                }
+            }
+            return grants.isEmpty()
+                    ? new ClusterTransformation.ChangeSchema(transformation)
+                    : new ClusterTransformation.CreateWithGrants(transformation, grants);
+        }
+
+        @Nullable DdlPlan plan() {
+            return plan;
+        }
+    }
+
+    /// Drivers wait for nodes that have not acknowledged the change, as they check schema agreement themselves.
+    private CompletionStage<Applied> finish(
+            StatementProposer.Result result, @Nullable DdlPlan plan) {
+        List<String> warnings = plan == null ? List.of() : plan.warnings();
+        if (!result.changed()) {
+            return CompletableFuture.completedStage(new Applied(null, warnings));
+        }
+        RuntimeException failure = applyFailure;
+        if (failedEpoch == result.epoch() && failure != null) {
+            return CompletableFuture.failedStage(failure);
+        }
+        SchemaTransformation transformation = plan == null ? null : plan.transformation();
+        SchemaChange change = transformation == null ? null : transformation.change();
+        return proposer.awaitAcknowledgements(result.epoch(), "the new schema")
+                .thenApply(late ->
+                        new Applied(
+                                change, Stream.concat(warnings.stream(), late.stream()).toList()));
+    }
+
+    @Override
+    public void schemaWillChange(Schema before, Schema after) {
+        tables.prepare(before, after);
+    }
+
+    @Override
+    public void schemaChanged(Schema before, Schema after, List<SchemaChange> changes) {
+        tables.dropGone(before, after);
+        for (SchemaChange change : changes) {
+            events.publish(
+                    new ServerEvent.SchemaChange(
+                            ServerEvent.Change.valueOf(change.kind().name()),
+                            ServerEvent.Target.valueOf(change.target().name()),
+                            change.keyspace(),
+                            change.name(),
+                            change.argumentTypes()));
+        }
+    }
+}

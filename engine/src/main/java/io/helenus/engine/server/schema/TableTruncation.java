@@ -1,0 +1,93 @@
+package io.helenus.engine.server.schema;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.cluster.messaging.Timer;
+import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.cluster.proposal.StatementProposer;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.schema.SchemaNames;
+import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.incarnation.Incarnation;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Commits a `TRUNCATE` to the metadata log, and waits until every node has either applied it or is down. Any thread;
+/// nothing blocks.
+///
+/// @param isUp whether a node is reachable; true for this node
+public record TableTruncation(ClusterMetadata metadata, Timer timer, Predicate<ClusterNode> isUp) {
+    private static final Duration MAJORITY_WAIT = Duration.ofMillis(600);
+
+    /// The nodes are polled in rounds, so that one that dies meanwhile delays the statement only until it is marked down.
+    private static final Duration ROUND = Duration.ofSeconds(1);
+
+    /// @param timeout for the live nodes to apply the change
+    /// @return a stage with the epoch of the change; null for a system table, and below feature level 6
+    public @Nullable CompletionStage<Long> begin(TableSchema table, Duration timeout) {
+        if (SchemaNames.isSystem(table.keyspace())
+                || metadata.state().featureLevel() < FeatureLevel.SIX) {
+            return null;
+        }
+        long rounds = Math.max(1, timeout.dividedBy(ROUND));
+        return new StatementProposer(
+                        metadata,
+                        MAJORITY_WAIT,
+                        "The table was not truncated",
+                        "it is not known whether the table was truncated, and it may be truncated later: %s")
+                .propose(state -> plan(table, state))
+                .thenCompose(result ->
+                        awaitNodes(result.epoch(), rounds).thenApply(_ -> result.epoch()));
+    }
+
+    private static ClusterTransformation plan(TableSchema bound, ClusterState state) {
+        TableSchema table = state.schema().table(bound.id());
+        if (table == null) {
+            throw CqlException.invalid("the table has been dropped");
+        }
+        return new ClusterTransformation.ChangeSchema(
+                new SchemaTransformation.TruncateTable(
+                        table.keyspace(), table.name(), state.schema().epoch() + 1));
+    }
+
+    private CompletionStage<Void> awaitNodes(long epoch, long roundsLeft) {
+        boolean wereAllUp = areAllUp();
+        CompletionStage<Void> roundOver = after(ROUND.toNanos());
+        return metadata.agreed(epoch, ROUND.toNanos())
+                .thenCompose(silent -> {
+                    if (!silent.isEmpty()) {
+                        return roundsLeft > 1
+                                ? roundOver.thenCompose(_ -> awaitNodes(epoch, roundsLeft - 1))
+                                : CompletableFuture.failedStage(notAcknowledged(silent));
+                    }
+                    // A node that only seems down may still coordinate writes to the ended
+                    // incarnation.
+                    return wereAllUp && areAllUp()
+                            ? CompletableFuture.completedStage(null)
+                            : after(Incarnation.CONCURRENT_NANOS);
+                });
+    }
+
+    private boolean areAllUp() {
+        return metadata.state().nodes().values().stream().allMatch(isUp);
+    }
+
+    private CompletionStage<Void> after(long nanos) {
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        timer.after(nanos, () -> over.complete(null));
+        return over;
+    }
+
+    private static IllegalStateException notAcknowledged(List<ClusterNode> silent) {
+        return new IllegalStateException(
+                "the truncation is committed, but nodes %s have not applied it within truncate_request_timeout, and serve the old rows until they do"
+                        .formatted(silent.stream().map(ClusterNode::endpoint).toList()));
+    }
+}

@@ -1,0 +1,701 @@
+package io.helenus.engine.server.transport;
+
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.util.tls.TlsSessions;
+import io.helenus.sstable.model.ByteWriter;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
+import java.io.IOException;
+import java.net.SocketAddress;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// One client: what of it is unanswered, and whether it is being read from. Belongs to
+/// its loop; others may call [#isOpen], [#takesResults], [#results], [#onItsWay] and [#info].
+///
+/// Reading stops for any of the reasons below and goes on when all are gone. Bytes that were read
+/// meanwhile wait in the [Inbound].
+final class Connection extends ChannelInboundHandlerAdapter {
+    /// The client does not take its answers.
+    static final int UNWRITABLE = 1;
+
+    /// Too many requests or bytes are unanswered.
+    static final int IN_FLIGHT = 2;
+
+    /// The reader pool has no room for a request of this connection.
+    static final int READERS_FULL = 4;
+
+    /// The server stops.
+    static final int DRAINING = 8;
+
+    /// There is no room for a large request that has begun to arrive.
+    static final int NO_ROOM = 16;
+
+    static final int TURN_USED = 32;
+
+    /// The work after which a connection lets the loop serve the others, in the units of [Charge#work].
+    private static final long TURN_WORK = 4_000_000;
+
+    /// What a request costs beyond its charges.
+    private static final long REQUEST_WORK = 2_000;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
+    private static final long LINGER_MILLIS = 1000;
+    private static final int PARKED_AT_A_TIME = 8;
+
+    private final LoopState loop;
+    private final Shared shared;
+    private final Inbound inbound;
+    private final Handshake handshake;
+    private final AtomicLong requests = new AtomicLong(); // set by the loop alone
+    private @Nullable ChannelHandlerContext context;
+    private @Nullable Outbound outbound;
+    private @Nullable ClientState state;
+
+    private final Set<ServerEvent.Type> registered = EnumSet.noneOf(ServerEvent.Type.class);
+
+    private int pauses;
+    private long turnWork;
+    private int waitingForReaders;
+    private int inFlight;
+    private long inFlightBytes;
+
+    private final ResultShare results;
+
+    /// Bytes of results that other threads made and the loop has not seen yet.
+    private final AtomicLong undelivered = new AtomicLong();
+
+    private final List<Deferred> parked = new ArrayList<>(0);
+
+    /// Requests whose turn came while the client was not reading.
+    private final List<QueuedRequest> held = new ArrayList<>(0);
+
+    private volatile boolean shedsLoad;
+    private final Patience answersTaken;
+    private final Patience firstMessage;
+    private final Patience loginEnds;
+    private final Patience requestsMade;
+    private boolean unflushed;
+    private boolean closing;
+    private boolean admitted;
+
+    Connection(LoopState loop) {
+        this.loop = loop;
+        shared = loop.shared;
+        results = new ResultShare(shared.results);
+        inbound = new Inbound(this, loop);
+        handshake = new Handshake(this, loop);
+        long stalled = shared.options.stalledMillisMax();
+        answersTaken =
+                new Patience(
+                        loop.eventLoop,
+                        stalled,
+                        () -> outbound().takenBytes(),
+                        () -> !closing && (pauses & UNWRITABLE) != 0,
+                        () -> cutOff("it does not read its responses"));
+        firstMessage =
+                new Patience(
+                        loop.eventLoop,
+                        stalled,
+                        requests::getPlain,
+                        () -> !closing && requests.getPlain() == 0,
+                        () -> cutOff("it says nothing"));
+        loginEnds =
+                new Patience(
+                        loop.eventLoop,
+                        stalled,
+                        () -> 0,
+                        () -> !closing && login().isAwaited(),
+                        () ->
+                                cutOff(
+                                        "it has not logged in within native_transport_stalled_timeout"));
+        requestsMade =
+                new Patience(
+                        loop.eventLoop,
+                        shared.options.idleMillisMax(),
+                        requests::getPlain,
+                        () -> !closing,
+                        this::cutOffIfIdle);
+    }
+
+    /// Who waits for an answer is not idle.
+    private void cutOffIfIdle() {
+        if (inFlight == 0) {
+            cutOff("it is idle");
+        } else {
+            requestsMade.start();
+        }
+    }
+
+    private void cutOff(String why) {
+        LOG.info("Closing {}: {}", this, why);
+        closing = true;
+        outbound().flush(); // an answer may have been written just now
+        var _ = channel().close();
+    }
+
+    // Netty calls these, on the loop.
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        this.context = context;
+        loop.account.bind();
+        outbound = new Outbound(context, loop, results);
+        SocketAddress remote = context.channel().remoteAddress();
+        String text = remote == null ? "unknown" : remote.toString();
+        state = new ClientState(text.startsWith("/") ? text.substring(1) : text);
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+        int limit = shared.options.connectionsMax();
+        if (shared.connectionCount.incrementAndGet() > limit && limit > 0) {
+            shared.connectionCount.decrementAndGet();
+            shared.refusedConnections.incrementAndGet();
+            LOG.warn("Refused {}: there are {} connections already", this, limit);
+            closing = true;
+            var _ = context.close();
+            return;
+        }
+        admitted = true;
+        shared.connections.add(this);
+        (login().isAwaited() ? loginEnds : firstMessage).start();
+        requestsMade.start();
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) {
+        ByteBuf in = (ByteBuf) message;
+        try {
+            loop.counters.receivedBytes(in.readableBytes());
+            if (!closing) {
+                inbound.read(in);
+            }
+        } finally {
+            in.release();
+        }
+    }
+
+    @Override
+    public void channelReadComplete(ChannelHandlerContext context) {
+        turnWork = 0;
+        if (inbound.awaitsRest() && !stopped()) {
+            IoTransport.acknowledge(context.channel());
+        }
+        outbound().flush();
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        if (context.channel().isWritable()) {
+            submitParked();
+            resume(UNWRITABLE);
+        } else {
+            pause(UNWRITABLE);
+            answersTaken.start();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        closing = true;
+        answersTaken.stop();
+        firstMessage.stop();
+        loginEnds.stop();
+        requestsMade.stop();
+        if (admitted) {
+            admitted = false;
+            shared.connectionCount.decrementAndGet();
+            shared.connections.remove(this);
+            shared.checkEmpty();
+        }
+        loop.subscribers.remove(this);
+        inbound.release();
+        outbound().release();
+        parked.forEach(Deferred::drop);
+        parked.clear();
+        held.forEach(QueuedRequest::drop);
+        held.clear();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        if (cause instanceof IOException) {
+            LOG.debug("{} broke off", this, cause);
+        } else {
+            LOG.error("Closing {}", this, cause);
+        }
+        closing = true;
+        var _ = context.close();
+    }
+
+    // Inbound calls these.
+
+    boolean stopped() {
+        return pauses != 0 || closing;
+    }
+
+    boolean closed() {
+        return closing;
+    }
+
+    ByteBufAllocator allocator() {
+        return channel().alloc();
+    }
+
+    boolean framed() {
+        return handshake.framed();
+    }
+
+    /// v5 compresses its segments.
+    boolean compressesSegments() {
+        return handshake.framed() && handshake.compression() != null;
+    }
+
+    /// v3 and v4 compress each body.
+    @Nullable BodyCompression bodyCompression() {
+        return handshake.framed() ? null : handshake.compression();
+    }
+
+    /// The stream of bytes makes no sense any more: tells the client, and ends.
+    void fail(FramingException error) {
+        int replyVersion = version() == 0 ? Protocol.V5 : version();
+        loop.dispatcher.sendError(this, replyVersion, 0, error, List.of());
+        closeGently();
+    }
+
+    /// A first byte that names a protocol version which nobody here speaks. Drivers find the text, in
+    /// the newest version or, to v1 and v2, in their own header.
+    void failVersion(int unsupported) {
+        CqlException error =
+                new FramingException(
+                        "Invalid or unsupported protocol version ("
+                                + unsupported
+                                + "); supported versions are ("
+                                + Protocol.SUPPORTED_VERSIONS
+                                + ")");
+        if (unsupported == 1 || unsupported == 2) {
+            ByteWriter body = loop.bodyWriter();
+            ErrorEncoder.write(body, Protocol.V3, error);
+            loop.counters.error(error.code());
+            outbound().sendAncient(unsupported, body.array(), body.length());
+        } else {
+            loop.dispatcher.sendError(this, Protocol.V5, 0, error, List.of());
+        }
+        closeGently();
+    }
+
+    /// Ends the sending side only, so that the last answer is not lost to a reset while the client
+    /// still sends, and the rest when the client hangs up or a second has passed.
+    private void closeGently() {
+        closing = true;
+        loop.subscribers.remove(this);
+        inbound.release();
+        Channel channel = channel();
+        if (channel instanceof DuplexChannel duplex) {
+            var _ =
+                    outbound()
+                            .flushAll()
+                            .addListener(_ -> {
+                                var _ = duplex.shutdownOutput();
+                            });
+            setAutoRead(true);
+            var _ =
+                    loop.eventLoop.schedule(
+                            () -> {
+                                var _ = channel.close();
+                            },
+                            LINGER_MILLIS,
+                            TimeUnit.MILLISECONDS);
+        } else {
+            var _ = outbound().flushAll().addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    // The dispatcher and deferred requests call these.
+
+    Handshake handshake() {
+        return handshake;
+    }
+
+    LoginExchange login() {
+        return handshake.login();
+    }
+
+    /// Of the protocol; 0 before STARTUP.
+    int version() {
+        return handshake.version();
+    }
+
+    ClientState state() {
+        ClientState mine = state;
+        if (mine == null) {
+            throw new IllegalStateException("not connected");
+        }
+        return mine;
+    }
+
+    Outbound outbound() {
+        Outbound mine = outbound;
+        if (mine == null) {
+            throw new IllegalStateException("not connected");
+        }
+        return mine;
+    }
+
+    boolean throwsOnOverload() {
+        return handshake.throwsOnOverload() || shedsLoad;
+    }
+
+    /// Whether a new request fails as overloaded.
+    boolean rejectsRequests() {
+        return throwsOnOverload() && overLimits();
+    }
+
+    /// @param sheds whether the client's service level prefers OVERLOADED to backpressure
+    void shedLoad(boolean sheds) {
+        if (shedsLoad != sheds) {
+            shedsLoad = sheds;
+        }
+    }
+
+    void countRequest() {
+        requests.setRelease(requests.getPlain() + 1);
+    }
+
+    void register(List<ServerEvent.Type> types) {
+        registered.addAll(types);
+        if (!registered.isEmpty()) {
+            loop.subscribers.add(this);
+        }
+    }
+
+    void sendEvent(ServerEvent event, ByteWriter scratch) {
+        if (!registered.contains(event.type()) || closing || !login().hasAccess()) {
+            return;
+        }
+        if (isDeaf(channel(), shared.options.outboundBytesMax())) {
+            LOG.warn("Closing {}: it does not read its events", this);
+            closing = true;
+            var _ = channel().close();
+            return;
+        }
+        EventEncoder.write(scratch.clear(), version(), event);
+        outbound()
+                .send(
+                        version(),
+                        0,
+                        Protocol.EVENT_STREAM,
+                        Protocol.EVENT,
+                        loop.noPrefix,
+                        scratch.array(),
+                        scratch.length());
+        loop.flushSoon(this);
+    }
+
+    /// Whether a client leaves so many bytes unread. One that has left does not: a closed channel says that
+    /// it has no end of them.
+    static boolean isDeaf(Channel channel, long unreadMax) {
+        return channel.isActive() && channel.bytesBeforeWritable() > unreadMax;
+    }
+
+    void started(Deferred ticket) {
+        loop.open.add(ticket);
+        started(ticket.bytes());
+    }
+
+    void started(int bytes) {
+        inFlight++;
+        inFlightBytes += bytes;
+        shared.requests.add(bytes);
+        if (!throwsOnOverload() && overLimits()) {
+            pause(IN_FLIGHT);
+        }
+    }
+
+    void finished(Deferred ticket) {
+        loop.open.remove(ticket);
+        finished(ticket.bytes());
+    }
+
+    void finished(int bytes) {
+        inFlight--;
+        inFlightBytes -= bytes;
+        shared.requests.remove(bytes);
+        finishedLarge();
+        if (inFlight == 0 || !overLimits()) {
+            resume(IN_FLIGHT);
+        }
+        if (inFlight == 0 && (pauses & DRAINING) != 0 && !closing) {
+            loop.eventLoop.execute(this::closeDrained); // after its answer was written
+        }
+    }
+
+    boolean overLimits() {
+        TransportOptions options = shared.options;
+        return inFlightBytes > options.inFlightBytesPerConnectionMax()
+                || inFlight >= options.streamsPerConnectionMax()
+                || shared.requests.isExceeded();
+    }
+
+    /// The client was found not to read before this request ran: it runs when the client does.
+    void park(Deferred ticket) {
+        if (!isOpen()) {
+            ticket.drop();
+        } else if (takesResults()) {
+            loop.submit(ticket);
+        } else {
+            parked.add(ticket);
+        }
+    }
+
+    /// Queues a request again when the client reads its responses.
+    void hold(QueuedRequest request) {
+        held.add(request);
+    }
+
+    /// Runs some of those that wait for the client, if it takes results now. Called whenever that may have
+    /// come true: the channel is writable again, or a result on its way has arrived. Each that is run ends
+    /// in such a call, so the rest have their turn; and all at once would mostly be parked again.
+    void submitParked() {
+        if (!held.isEmpty() && takesResults()) {
+            held.forEach(QueuedRequest::enqueue);
+            held.clear();
+        }
+        if (parked.isEmpty() || !takesResults()) {
+            return;
+        }
+        List<Deferred> first = parked.subList(0, Math.min(parked.size(), PARKED_AT_A_TIME));
+        List<Deferred> again = List.copyOf(first);
+        first.clear();
+        again.forEach(loop::submit);
+    }
+
+    // Large requests wait for room.
+
+    void awaitRoom(long length) {
+        pause(NO_ROOM);
+        shared.requests.await(this, length);
+    }
+
+    /// Any thread: a request of this length, which waited, may be read.
+    void letIn(long length) {
+        try {
+            loop.eventLoop.execute(() -> {
+                inbound.letIn(length);
+                resume(NO_ROOM);
+            });
+        } catch (RejectedExecutionException e) {
+            LOG.debug("Request memory became available after shutdown", e);
+        }
+    }
+
+    /// Another connection may get a large request in without room, unless this one still needs that.
+    void finishedLarge() {
+        boolean needsIt = inbound.expects() || (pauses & NO_ROOM) != 0;
+        if (!needsIt && (inFlight == 0 || !overLimits())) {
+            shared.requests.finished(this);
+        }
+    }
+
+    /// While others wait for the room that its request takes.
+    void cutOffIfAwaited(Patience patience) {
+        if (shared.requests.isAwaited()) {
+            cutOff(
+                    "it does not send the rest of its request, and other clients are waiting for request memory");
+        } else {
+            patience.start();
+        }
+    }
+
+    // Reading on and off.
+
+    /// Counts a request's work on the loop. Requests that were received beyond a turn wait until the loop has polled
+    /// its other connections.
+    void worked(long units) {
+        turnWork += REQUEST_WORK + units;
+        if (turnWork > TURN_WORK && (pauses & TURN_USED) == 0) {
+            pause(TURN_USED);
+            // A plain task could run before the next poll.
+            var _ =
+                    loop.eventLoop.schedule(
+                            Callbacks.logged(this::startTurn), 0, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    private void startTurn() {
+        turnWork = 0;
+        resume(TURN_USED);
+    }
+
+    void waitForReaders() {
+        waitingForReaders++;
+        pause(READERS_FULL);
+    }
+
+    void readersTookOne() {
+        waitingForReaders--;
+        if (waitingForReaders == 0) {
+            resume(READERS_FULL);
+        }
+    }
+
+    private void pause(int reason) {
+        if (pauses == 0) {
+            loop.counters.pause();
+            setAutoRead(false);
+        }
+        pauses |= reason;
+    }
+
+    private void resume(int reason) {
+        if ((pauses & reason) == 0) {
+            return;
+        }
+        pauses &= ~reason;
+        if (pauses == 0 && !closing) {
+            if (loop.busy) {
+                loop.eventLoop.execute(this::readOn);
+            } else {
+                readOn();
+            }
+        }
+    }
+
+    private void readOn() {
+        if (stopped()) {
+            return;
+        }
+        inbound.resume();
+        loop.flushSoon(this);
+        if (!stopped()) {
+            setAutoRead(true);
+        }
+    }
+
+    private void setAutoRead(boolean on) {
+        channel().config().setAutoRead(on);
+    }
+
+    boolean markUnflushed() {
+        boolean first = !unflushed;
+        unflushed = true;
+        return first;
+    }
+
+    void flushNow() {
+        unflushed = false;
+        if (!channel().isActive()) {
+            outbound().release();
+            return;
+        }
+        boolean flushed = false;
+        try {
+            outbound().flush();
+            flushed = true;
+        } finally {
+            if (!flushed) { // an answer is lost, so nobody may wait for it
+                close();
+            }
+        }
+    }
+
+    /// On the loop: reads nothing more, answers what runs, ends.
+    void drain() {
+        if (closing) {
+            return;
+        }
+        pause(DRAINING);
+        if (inFlight == 0) {
+            closeDrained();
+        }
+    }
+
+    private void closeDrained() {
+        if (!closing) {
+            closing = true;
+            inbound.release();
+            var _ = outbound().flushAll().addListener(ChannelFutureListener.CLOSE);
+        }
+    }
+
+    // Any thread.
+
+    boolean isOpen() {
+        return channel().isActive();
+    }
+
+    /// Whether results would find their way out now: a client that does not read gets none made.
+    boolean takesResults() {
+        return channel().isWritable() && undelivered.get() <= shared.options.outboundHighBytes();
+    }
+
+    ResultShare results() {
+        return results;
+    }
+
+    /// Counts a result on its way from another thread to the loop.
+    void onItsWay(int bytes) {
+        undelivered.addAndGet(bytes);
+    }
+
+    void onLoop(Runnable task) {
+        loop.eventLoop.execute(task);
+    }
+
+    void close() {
+        var _ = channel().close();
+    }
+
+    SocketAddress remoteAddress() {
+        return channel().remoteAddress();
+    }
+
+    ClientInfo info() {
+        Map<String, String> options = handshake.options();
+        SSLSession tls = TlsSessions.session(channel());
+        return new ClientInfo(
+                remoteAddress(),
+                handshake.stage(),
+                version(),
+                options,
+                options.get("DRIVER_NAME"),
+                options.get("DRIVER_VERSION"),
+                state().keyspace(),
+                requests.getAcquire(),
+                state().role(),
+                tls == null ? null : tls.getProtocol(),
+                tls == null ? null : tls.getCipherSuite());
+    }
+
+    Channel channel() {
+        ChannelHandlerContext mine = context;
+        if (mine == null) {
+            throw new IllegalStateException("not connected");
+        }
+        return mine.channel();
+    }
+
+    @Override
+    public String toString() {
+        ClientState mine = state;
+        return "client " + (mine == null ? "?" : mine.remoteAddress());
+    }
+}

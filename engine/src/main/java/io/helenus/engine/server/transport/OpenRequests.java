@@ -1,0 +1,47 @@
+package io.helenus.engine.server.transport;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// The deferred requests of one event loop, as an intrusive doubly linked list, which allocates nothing. Confined to
+/// that loop.
+final class OpenRequests {
+    private @Nullable Deferred first;
+
+    void add(Deferred request) {
+        Deferred next = first;
+        request.next = next;
+        if (next != null) {
+            next.previous = request;
+        }
+        first = request;
+    }
+
+    void remove(Deferred request) {
+        Deferred previous = request.previous;
+        Deferred next = request.next;
+        if (previous != null) {
+            previous.next = next;
+        } else if (first == request) {
+            first = next;
+        }
+        if (next != null) {
+            next.previous = previous;
+        }
+        request.previous = null;
+        request.next = null;
+    }
+
+    /// Those of clients that are still there; the newest first.
+    List<RunningRequest> list(long nowNanos) {
+        List<RunningRequest> all = new ArrayList<>();
+        for (Deferred request = first; request != null; request = request.next) {
+            RunningRequest running = request.running(nowNanos);
+            if (running != null) {
+                all.add(running);
+            }
+        }
+        return all;
+    }
+}

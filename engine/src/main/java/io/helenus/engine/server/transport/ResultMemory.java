@@ -1,0 +1,127 @@
+package io.helenus.engine.server.transport;
+
+import io.helenus.engine.query.Recipient;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+
+/// Bounds the memory of one server's results, from when they are built until they are written to a socket. It counts
+/// those that grow beyond [io.helenus.engine.query.Recipient#FREE_BYTES], those that another thread is passing to a
+/// loop, and large ones that are queued in a connection. Any thread.
+///
+/// **Pages** end early when memory runs out, as the protocol permits. If none is left, requests that run off the loops
+/// wait until sockets have drained or their clients have been disconnected.
+///
+/// **Unpaged results** cannot end early, and several partial ones could deadlock. So none waits while it holds memory:
+/// it releases what it has, waits for twice that amount, and is built again.
+///
+/// **Shares.** A client may hold half of the memory, but never more than twice what remains free. So each further
+/// client gets some, however slowly the others read.
+final class ResultMemory {
+    /// However little is left, a page may have this; and what waits in a connection and is no larger is
+    /// not counted.
+    static final int PAGE_BYTES_MIN = 64 << 10;
+
+    private static final int PAGE_BYTES_MAX = 8 << 20;
+
+    /// Pages that fit what is left: others are being made at the same time.
+    private static final int PAGES = 8;
+
+    private final long bytesMax;
+    private final AtomicLong bytes = new AtomicLong();
+    private final Queue<Deferred> waiting = new ConcurrentLinkedQueue<>();
+
+    /// Those that know how much they need; in order.
+    private final Queue<Deferred> growing = new ConcurrentLinkedQueue<>();
+
+    ResultMemory(long bytesMax) {
+        this.bytesMax = bytesMax;
+    }
+
+    void add(long made) {
+        bytes.addAndGet(made);
+    }
+
+    void remove(long taken) {
+        bytes.addAndGet(-taken);
+        letGoOn();
+    }
+
+    long bytes() {
+        return bytes.get();
+    }
+
+    boolean hasRoom() {
+        return bytes.get() < bytesMax;
+    }
+
+    /// The most that one client may have, and so the largest answer without pages.
+    long clientBytesMax() {
+        return Math.min(bytesMax / 2, Recipient.ANSWER_BYTES_MAX);
+    }
+
+    /// @param client bytes that it has
+    boolean permits(long client, long more) {
+        return permits(client, more, bytes.get());
+    }
+
+    private boolean permits(long client, long more, long all) {
+        long own = client + more;
+        return own <= clientBytesMax() && own <= 2 * (bytesMax - all - more);
+    }
+
+    /// Adds it if the client may have so much more.
+    boolean tryAdd(long client, long more) {
+        long all = bytes.get();
+        while (permits(client, more, all)) {
+            long found = bytes.compareAndExchange(all, all + more);
+            if (found == all) {
+                return true;
+            }
+            all = found;
+        }
+        return false;
+    }
+
+    /// At how many bytes a page ends that is made now.
+    int pageBytes() {
+        long left = bytesMax - bytes.get();
+        return Math.clamp(left / PAGES, PAGE_BYTES_MIN, PAGE_BYTES_MAX);
+    }
+
+    /// Has a request run again when there is room.
+    void await(Deferred request) {
+        waiting.add(request);
+        letGoOn(); // room may have come before it stood in the queue
+    }
+
+    /// Has a request run again when there is as much as it needs.
+    void awaitNeeded(Deferred request) {
+        growing.add(request);
+        letGoOn();
+    }
+
+    /// @return false if it has been let go on
+    boolean giveUp(Deferred request) {
+        return growing.remove(request);
+    }
+
+    private void letGoOn() {
+        while (hasRoom()) {
+            Deferred next = waiting.poll();
+            if (next == null) {
+                break;
+            }
+            next.again();
+        }
+        Deferred first = growing.peek();
+        while (first != null && first.takeNeeded()) {
+            if (growing.remove(first)) {
+                first.againWithNeeded();
+            } else { // another thread did the same
+                first.giveBackNeeded();
+            }
+            first = growing.peek();
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.helenus.engine.storage.index.vector;
+
+import io.helenus.sstable.model.RowKeys;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/// The codes of many vectors in memory, in position order. One thread fills it, and then any thread may read it.
+public final class VectorSet {
+    private static final int PLACE_BYTES = 32; // of most
+    private static final int LONG_PLACE_BYTES = 256;
+
+    private final VectorCode kind;
+    private final int codeLength;
+    private final byte[] codes;
+    private final int[] ends; // of places
+    private byte[] places;
+    private int count;
+    private @Nullable VectorGraph graph;
+
+    /// How many have room in arrays of memory.
+    public static int countMax(int codeLength) {
+        return (Integer.MAX_VALUE - 16) / Math.max(codeLength, LONG_PLACE_BYTES);
+    }
+
+    /// @param capacity how many there will be
+    public VectorSet(VectorCode kind, int capacity) {
+        this.kind = kind;
+        codeLength = kind.length();
+        codes = new byte[Math.multiplyExact(capacity, codeLength)];
+        ends = new int[capacity];
+        places = new byte[PLACE_BYTES * capacity];
+    }
+
+    /// Adds the next one. Not more than it was made for.
+    public void add(byte[] place, int placeOffset, int placeLength, byte[] code, int codeOffset) {
+        System.arraycopy(code, codeOffset, codes, count * codeLength, codeLength);
+        int start = count == 0 ? 0 : ends[count - 1];
+        int end = Math.addExact(start, placeLength);
+        if (end > places.length) {
+            places =
+                    Arrays.copyOf(
+                            places,
+                            Math.max(
+                                    end,
+                                    (int) Math.min(Integer.MAX_VALUE - 16, 2L * places.length)));
+        }
+        System.arraycopy(place, placeOffset, places, start, placeLength);
+        ends[count++] = end;
+    }
+
+    /// Gives it a graph over all of its vectors.
+    public void setGraph(@Nullable VectorGraph made) {
+        graph = made;
+    }
+
+    public int count() {
+        return count;
+    }
+
+    VectorCode kind() {
+        return kind;
+    }
+
+    WantedVector wanted(int vector) {
+        return new WantedVector(kind, codes, vector * codeLength);
+    }
+
+    float near(WantedVector wanted, int vector) {
+        return wanted.near(codes, vector * codeLength);
+    }
+
+    /// Gives those that are nearest within `[from, to)` of the table's keys.
+    ///
+    /// @param thorough whether a graph is to be searched with more care
+    public void search(
+            WantedVector wanted, byte[] from, byte[] to, boolean thorough, Candidates out) {
+        int first = seek(from);
+        int last = seek(to);
+        VectorGraph its = graph;
+        if (its != null && its.isWorthIt(last - first, out.max())) {
+            its.search(this, wanted, first, last, thorough, out);
+            return;
+        }
+        float bound = out.bound();
+        for (int i = first; i < last; i++) {
+            float near = near(wanted, i);
+            if (near > bound || !out.isFull()) {
+                offer(i, near, out);
+                bound = out.bound();
+            }
+        }
+    }
+
+    void offer(int vector, float near, Candidates out) {
+        int start = vector == 0 ? 0 : ends[vector - 1];
+        out.offer(near, places, start, ends[vector] - start);
+    }
+
+    /// The first place that is not before a key.
+    private int seek(byte[] key) {
+        int low = 0;
+        int high = count;
+        while (low < high) {
+            int middle = low + high >>> 1;
+            int start = middle == 0 ? 0 : ends[middle - 1];
+            int order = RowKeys.compare(places, start, ends[middle] - start, key, 0, key.length);
+            if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+}

@@ -1,0 +1,62 @@
+package io.helenus.engine.storage.metadatalog;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+
+/// The file system operations on the metadata directory.
+public interface MetadataFiles {
+    boolean exists(String name);
+
+    byte[] read(String name) throws IOException;
+
+    /// Opens for writing, creates if it is not there.
+    MetadataFile open(String name) throws IOException;
+
+    /// Gives the file a new name, atomically, in the place of what had it.
+    void rename(String from, String to) throws IOException;
+
+    /// Replaces the content of a file atomically and durably.
+    default void replace(String name, byte[] content) throws IOException {
+        delete(name + ".tmp"); // left by a crash
+        replace(name, file -> file.write(ByteBuffer.wrap(content), 0));
+    }
+
+    /// The same for content in several parts.
+    ///
+    /// @param content writes `NAME.tmp`, and must truncate it first: a crash may have left one
+    default void replace(String name, FileContent content) throws IOException {
+        String temporary = name + ".tmp";
+        try (MetadataFile file = open(temporary)) {
+            content.writeTo(file);
+            file.force();
+        }
+        rename(temporary, name);
+        forceDirectory();
+    }
+
+    /// Nothing happens if it is not there.
+    void delete(String name) throws IOException;
+
+    /// Makes names durable.
+    void forceDirectory() throws IOException;
+
+    /// The name as an operator would find it.
+    String describe(String name);
+
+    /// Writes the new content of a file.
+    @FunctionalInterface
+    interface FileContent {
+        void writeTo(MetadataFile file) throws IOException;
+    }
+
+    /// An open file.
+    interface MetadataFile extends Closeable {
+        /// Writes all of it, from a buffer that has an array.
+        void write(ByteBuffer bytes, long at) throws IOException;
+
+        void truncate(long size) throws IOException;
+
+        void force() throws IOException;
+    }
+}

@@ -1,0 +1,67 @@
+package io.helenus.engine.storage.objectstore;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+import java.util.Optional;
+
+/// The objects of one [StoreLocation]. Thread-safe. Every method blocks, repeats a request that failed for a
+/// transient reason, and throws an [ObjectStoreException] that names the object and the cause.
+///
+/// A key is relative to the location; see [ObjectKeys] for its syntax.
+public interface ObjectStore extends AutoCloseable {
+    StoreLocation location();
+
+    /// Stores exactly `length` bytes of the stream, which is read once and not closed. The object becomes
+    /// visible whole and durable, or not at all; it replaces one with the same key.
+    void put(String key, InputStream content, long length) throws IOException;
+
+    default void put(String key, byte[] content) throws IOException {
+        put(key, new ByteArrayInputStream(content), content.length);
+    }
+
+    /// Stores a small object unless the key exists. Of two concurrent calls, only one stores its content.
+    ///
+    /// @return whether the object now has this content. Equal content counts, because a request whose response
+    ///     was lost is repeated
+    boolean putIfAbsent(String key, byte[] content) throws IOException;
+
+    /// A whole object that fits in memory.
+    ///
+    /// @throws ObjectNotFoundException if there is none with this key
+    byte[] get(String key) throws IOException;
+
+    /// Exactly `length` bytes of an object; a range that ends beyond the object is an error.
+    ///
+    /// @throws ObjectNotFoundException if there is none with this key
+    byte[] get(String key, long offset, int length) throws IOException;
+
+    /// Reads an object of any size in bounded memory. The object must not be replaced meanwhile.
+    ///
+    /// @throws ObjectNotFoundException if there is none with this key
+    default InputStream open(String key) throws IOException {
+        ObjectInfo object =
+                find(key).orElseThrow(() -> new ObjectNotFoundException(location(), key));
+        return new RangedObjectStream(this, object);
+    }
+
+    /// Empty only if the store says that there is no such object.
+    Optional<ObjectInfo> find(String key) throws IOException;
+
+    /// All objects whose keys begin with the prefix, in key order.
+    List<ObjectInfo> list(String prefix) throws IOException;
+
+    /// The distinct next segments of the keys that continue below `folder`, in order. Some stores keep a
+    /// folder for a while after its last object was deleted.
+    ///
+    /// @param folder empty, or ending with a slash
+    List<String> folders(String folder) throws IOException;
+
+    /// Deletes an object, if it exists.
+    void delete(String key) throws IOException;
+
+    /// Releases connections; requests in progress fail.
+    @Override
+    void close();
+}

@@ -1,0 +1,225 @@
+package io.helenus.engine.storage.objectstore;
+
+import com.github.davidmoten.aws.lw.client.Client;
+import com.github.davidmoten.aws.lw.client.Request;
+import com.github.davidmoten.aws.lw.client.ResponseInputStream;
+import io.helenus.engine.util.background.Backoff;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import javax.net.ssl.SSLHandshakeException;
+import org.jspecify.annotations.Nullable;
+
+/// Signs and sends the requests of an [S3Store], each within a deadline, and repeats those that fail for a
+/// transient reason. The library only signs: its own HTTP client has no timeout for writing.
+final class S3Client implements AutoCloseable {
+    private static final int SLOWEST_BYTES_PER_SECOND = 128 << 10;
+    private static final int ERROR_BYTES_MAX = 64 << 10;
+    private static final int RESPONSE_BYTES_MAX = 256 << 20;
+
+    private final StoreLocation.Bucket bucket;
+    private final AwsEnvironment environment;
+    private final RetryPolicy retries;
+    private final InstantSource clock;
+    private final LongSupplier random;
+    private final CountDownLatch closed = new CountDownLatch(1);
+
+    /// Dropped after each error, so that rotated credentials are found.
+    private volatile AwsEnvironment.@Nullable Access access;
+
+    private @Nullable HttpClient http; // guarded by this; its threads start with the first request
+
+    /// Interprets any response. An [IOException] is a failed attempt.
+    @FunctionalInterface
+    interface Reader<T> {
+        T read(HttpResponse<byte[]> response) throws IOException;
+    }
+
+    S3Client(
+            StoreLocation.Bucket bucket,
+            AwsEnvironment environment,
+            RetryPolicy retries,
+            InstantSource clock,
+            LongSupplier random) {
+        this.bucket = bucket;
+        this.environment = environment;
+        this.retries = retries;
+        this.clock = clock;
+        this.random = random;
+    }
+
+    /// @param verb and `key` name the operation in an error
+    <T> T call(String verb, String key, S3Request request, Reader<T> reader)
+            throws ObjectStoreException {
+        Backoff backoff = new Backoff(retries.firstDelay().toNanos(), Long.MAX_VALUE);
+        try {
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    return reader.read(send(request));
+                } catch (ObjectNotFoundException e) {
+                    throw e;
+                } catch (IOException e) {
+                    access = null;
+                    long delayNanos = backoff.nanos(attempt - 1);
+                    // Nodes that were throttled together must not retry together.
+                    long jittered =
+                            delayNanos / 2 + Math.floorMod(random.getAsLong(), delayNanos + 1);
+                    if (!isTransient(e)
+                            || attempt == retries.attempts()
+                            || closed.await(jittered, TimeUnit.NANOSECONDS)) {
+                        String attempts = attempt == 1 ? "" : " (" + attempt + " attempts)";
+                        throw failure(verb, key, e.getMessage() + attempts, e);
+                    }
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw failure(verb, key, "interrupted", e);
+        }
+    }
+
+    /// Waits, unless the store is closed or the thread is interrupted.
+    void pause(Duration time) throws ObjectStoreException {
+        try {
+            if (closed.await(time.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new ObjectStoreException("the store is closed");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new ObjectStoreException("interrupted", e);
+        }
+    }
+
+    private ObjectStoreException failure(String verb, String key, String reason, Exception cause) {
+        return new ObjectStoreException(
+                "Cannot %s %s: %s".formatted(verb, bucket.describe(key), reason), cause);
+    }
+
+    private static boolean isTransient(IOException e) {
+        return e instanceof S3Failure failure
+                ? failure.isTransient()
+                : !(e instanceof ObjectStoreException);
+    }
+
+    private HttpResponse<byte[]> send(S3Request request) throws IOException, InterruptedException {
+        HttpRequest signed = sign(request);
+        long bytes = (long) request.body().length + request.responseBytes();
+        Duration timeout = retries.timeout().plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
+        long limit =
+                request.responseBytes() == 0
+                        ? RESPONSE_BYTES_MAX
+                        : request.responseBytes() + (long) ERROR_BYTES_MAX;
+        CompletableFuture<HttpResponse<byte[]>> response =
+                http().sendAsync(
+                                signed,
+                                HttpResponse.BodyHandlers.limiting(
+                                        HttpResponse.BodyHandlers.ofByteArray(), limit));
+        // The client's own timeout ends with the headers; this one includes the body.
+        CountDownLatch done = new CountDownLatch(1);
+        var _ = response.whenComplete((_, _) -> done.countDown());
+        String host = signed.uri().getAuthority();
+        try {
+            if (!done.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+                throw new HttpTimeoutException(
+                        "no complete response from %s within %d ms"
+                                .formatted(host, timeout.toMillis()));
+            }
+        } finally {
+            response.cancel(true);
+        }
+        if (!response.isCompletedExceptionally()) {
+            return response.resultNow();
+        }
+        Throwable cause =
+                response.isCancelled() ? new IOException("cancelled") : response.exceptionNow();
+        String message =
+                "the connection to %s failed: %s"
+                        .formatted(
+                                host,
+                                cause.getMessage() == null
+                                        ? cause.getClass().getSimpleName()
+                                        : cause.getMessage());
+        boolean untrusted =
+                cause instanceof SSLHandshakeException
+                        && cause.getCause() != null
+                        && !(cause.getCause() instanceof IOException);
+        throw untrusted
+                ? new ObjectStoreException(message, cause)
+                : new IOException(message, cause);
+    }
+
+    private HttpRequest sign(S3Request request) throws ObjectStoreException {
+        AwsEnvironment.Access known = access;
+        if (known == null) {
+            known = environment.resolve(bucket);
+            access = known;
+        }
+        HttpRequest.Builder signed =
+                HttpRequest.newBuilder()
+                        .method(request.method().name(), new ArrayPublisher(request.body()));
+        Request unsigned =
+                Client.s3()
+                        .region(known.region())
+                        .credentials(known.credentials())
+                        .clock(clock::millis)
+                        .retryMaxAttempts(1)
+                        .retryException(_ -> false)
+                        .httpClient((url, _, headers, _, _, _) -> {
+                            signed.uri(URI.create(url.toString()));
+                            headers.forEach((name, value) -> {
+                                if (!name.equalsIgnoreCase("Host")
+                                        && !name.equalsIgnoreCase("Content-Length")) {
+                                    signed.header(name, value);
+                                }
+                            });
+                            return new ResponseInputStream(
+                                    () -> {}, 200, Map.of(), InputStream.nullInputStream());
+                        })
+                        .build()
+                        .url(known.bucketUrl() + request.path().replace("=", "%3D"))
+                        .method(request.method())
+                        .requestBody(request.body());
+        request.query().forEach(unsigned::query);
+        request.headers().forEach(unsigned::header);
+        try {
+            var _ = unsigned.responseInputStream();
+        } catch (IllegalArgumentException _) {
+            // The exception would show the header with the credentials.
+            throw new ObjectStoreException(
+                    "the credentials contain a character that HTTP does not allow");
+        }
+        return signed.build();
+    }
+
+    private synchronized HttpClient http() throws ObjectStoreException {
+        if (closed.getCount() == 0) {
+            throw new ObjectStoreException("the store is closed");
+        } else if (http == null) {
+            http =
+                    HttpClient.newBuilder()
+                            .version(HttpClient.Version.HTTP_1_1)
+                            .connectTimeout(retries.timeout())
+                            .build();
+        }
+        return http;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed.countDown();
+        if (http != null) {
+            http.shutdownNow();
+        }
+    }
+}

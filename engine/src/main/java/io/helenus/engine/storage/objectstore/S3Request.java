@@ -1,0 +1,40 @@
+package io.helenus.engine.storage.objectstore;
+
+import com.github.davidmoten.aws.lw.client.HttpMethod;
+import java.util.Map;
+
+/// One request to a bucket.
+///
+/// @param path below the bucket; empty for the bucket itself
+/// @param responseBytes the expected size of the response's body, or 0 if it is unknown
+@SuppressWarnings(
+        "ArrayRecordComponent") // never compared; a part of an upload is too large to copy
+record S3Request(
+        HttpMethod method,
+        String path,
+        Map<String, String> query,
+        Map<String, String> headers,
+        byte[] body,
+        int responseBytes) {
+    static S3Request of(HttpMethod method, String path) {
+        return new S3Request(method, path, Map.of(), Map.of(), new byte[0], 0);
+    }
+
+    S3Request withQuery(Map<String, String> parameters) {
+        return new S3Request(method, path, parameters, headers, body, responseBytes);
+    }
+
+    S3Request withHeader(String name, String value) {
+        return new S3Request(method, path, query, Map.of(name, value), body, responseBytes);
+    }
+
+    S3Request withBody(byte[] bytes) {
+        return new S3Request(method, path, query, headers, bytes, responseBytes);
+    }
+
+    S3Request withRange(long offset, int length) {
+        Map<String, String> range =
+                Map.of("Range", "bytes=" + offset + "-" + (offset + length - 1));
+        return new S3Request(method, path, query, range, body, length);
+    }
+}

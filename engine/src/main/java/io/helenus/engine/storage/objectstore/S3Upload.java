@@ -1,0 +1,118 @@
+package io.helenus.engine.storage.objectstore;
+
+import com.github.davidmoten.aws.lw.client.HttpMethod;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+
+/// The upload of one object, in parts if it is large. One part is in memory at a time, and is all that a failed
+/// request repeats.
+final class S3Upload {
+    private static final int PART_BYTES_MIN = 8 << 20;
+    private static final int PARTS_MAX = 10_000;
+
+    private final S3Client client;
+    private final ObjectStore store;
+    private final String key;
+    private final String path;
+
+    S3Upload(S3Client client, ObjectStore store, String key, String path) {
+        this.client = client;
+        this.store = store;
+        this.key = key;
+        this.path = path;
+    }
+
+    void run(InputStream content, long length) throws IOException {
+        if (length <= PART_BYTES_MIN) {
+            var _ = client.call("write", key, put(content, (int) length), S3Store::successful);
+            return;
+        }
+        String id =
+                client.call(
+                        "write",
+                        key,
+                        S3Request.of(HttpMethod.POST, path).withQuery(Map.of("uploads", "")),
+                        response ->
+                                S3Store.text(
+                                        S3Failure.document(
+                                                S3Store.successful(response),
+                                                "InitiateMultipartUploadResult"),
+                                        "UploadId"));
+        try {
+            complete(id, parts(id, content, length), length);
+        } catch (IOException | RuntimeException e) {
+            try {
+                var _ =
+                        client.call(
+                                "abort the upload of",
+                                key,
+                                request(HttpMethod.DELETE, id),
+                                response -> response);
+            } catch (ObjectStoreException notAborted) {
+                e.addSuppressed(notAborted);
+            }
+            throw e;
+        }
+    }
+
+    /// @return the document that lists the parts
+    private String parts(String id, InputStream content, long length) throws IOException {
+        long partBytes = Math.max(PART_BYTES_MIN, Math.ceilDiv(length, PARTS_MAX));
+        StringBuilder parts = new StringBuilder("<CompleteMultipartUpload>");
+        int number = 1;
+        for (long left = length; left > 0; left -= partBytes, number++) {
+            S3Request part =
+                    put(content, Math.toIntExact(Math.min(partBytes, left)))
+                            .withQuery(
+                                    Map.of("uploadId", id, "partNumber", Integer.toString(number)));
+            String tag =
+                    client.call(
+                            "write",
+                            key,
+                            part,
+                            response -> S3Store.header(S3Store.successful(response), "ETag"));
+            parts.append(
+                    "<Part><PartNumber>%d</PartNumber><ETag>%s</ETag></Part>"
+                            .formatted(number, tag));
+        }
+        return parts.append("</CompleteMultipartUpload>").toString();
+    }
+
+    private void complete(String id, String parts, long length) throws IOException {
+        S3Request request =
+                request(HttpMethod.POST, id)
+                        .withHeader("Content-Type", "application/xml")
+                        .withBody(parts.getBytes(StandardCharsets.UTF_8));
+        try {
+            var _ =
+                    client.call(
+                            "write",
+                            key,
+                            request,
+                            response ->
+                                    S3Failure.document(
+                                            S3Store.successful(response),
+                                            "CompleteMultipartUploadResult"));
+        } catch (ObjectStoreException e) {
+            // An earlier attempt has completed the upload, and its response was lost.
+            boolean gone =
+                    e.getCause() instanceof S3Failure failure
+                            && failure.code().equals("NoSuchUpload");
+            if (!gone || store.find(key).filter(object -> object.size() == length).isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
+    private S3Request request(HttpMethod method, String id) {
+        return S3Request.of(method, path).withQuery(Map.of("uploadId", id));
+    }
+
+    private S3Request put(InputStream content, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        ObjectContent.readFully(content, bytes, length, key);
+        return S3Request.of(HttpMethod.PUT, path).withBody(bytes);
+    }
+}

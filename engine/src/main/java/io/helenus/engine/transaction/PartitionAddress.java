@@ -1,6 +1,0 @@
-package io.helenus.engine.transaction;
-
-import io.helenus.engine.paxos.PaxosKey;
-
-/// Locates a partition's register. The keyspace gives its replicas even after the table has been dropped.
-public record PartitionAddress(String keyspace, PaxosKey key) {}

@@ -1,0 +1,82 @@
+package io.helenus.engine.util.budget;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Charges the [Account] of the current thread, if it has one. Any thread.
+public final class Charge {
+    private static final ThreadLocal<@Nullable Account> CURRENT = new ThreadLocal<>();
+
+    private Charge() {}
+
+    /// @return the account that was bound before
+    static @Nullable Account bind(@Nullable Account account) {
+        Account outer = CURRENT.get();
+        CURRENT.set(account);
+        return outer;
+    }
+
+    public static boolean hasAccount() {
+        return CURRENT.get() != null;
+    }
+
+    /// See [Account#memory].
+    public static void memory(long bytes, String what) {
+        Account account = CURRENT.get();
+        if (account != null) {
+            account.memory(bytes, what);
+            account.work(bytes);
+        }
+    }
+
+    /// Reserves memory for stored data that the request is about to hold, without adding it to later charges. Those are
+    /// often for the same data, as a function's argument or a result.
+    public static LongConsumer peakOf(String what) {
+        return bytes -> {
+            Account account = CURRENT.get();
+            if (account != null) {
+                account.memory(bytes, what);
+                account.refund(bytes);
+            }
+        };
+    }
+
+    /// See [Account#refund].
+    public static void refund(long bytes) {
+        Account account = CURRENT.get();
+        if (account != null) {
+            account.refund(bytes);
+        }
+    }
+
+    /// See [Account#work].
+    public static void work(long units) {
+        Account account = CURRENT.get();
+        if (account != null) {
+            account.work(units);
+        }
+    }
+
+    /// Runs a step of a request on an event loop, with the allowance of a [LoopAccount].
+    public static <T> T onLoop(Supplier<T> step) {
+        LoopAccount account = new LoopAccount();
+        account.enter();
+        try {
+            return step.get();
+        } finally {
+            account.exit();
+        }
+    }
+
+    /// Charges the growth of the writers that are given it.
+    public static ByteWriter.GrowthListener growthOf(String what) {
+        return bytes -> memory(bytes, what);
+    }
+
+    /// A writer that charges its growth to the request that is writing at the time.
+    public static ByteWriter writer(int capacity, String what) {
+        return new ByteWriter(capacity, growthOf(what));
+    }
+}

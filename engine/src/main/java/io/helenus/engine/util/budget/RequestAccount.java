@@ -1,0 +1,146 @@
+package io.helenus.engine.util.budget;
+
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/// The account of a request on a thread that may wait. That thread charges; any thread closes.
+public final class RequestAccount implements Account, AutoCloseable {
+    /// Most requests need less, and never touch the budget.
+    private static final long FREE_BYTES = 16 << 10;
+
+    private static final long SLICE_WORK = 1_000_000;
+    private static final int PROCESSORS = Runtime.getRuntime().availableProcessors();
+
+    /// A pause is no longer than this, so that a disconnect is noticed soon.
+    private static final long PAUSE_NANOS_MAX = 500_000_000;
+
+    private final RequestBudget budget;
+    private final Object owner;
+    private final Runnable requireWanted;
+
+    /// The request, and each thread that runs it. A response can overtake the thread that started the work.
+    private final AtomicInteger holders = new AtomicInteger(1);
+
+    private long bytes;
+    private long granted = FREE_BYTES;
+    private long workLeft = SLICE_WORK;
+    private final AtomicBoolean isLong = new AtomicBoolean();
+
+    // Guarded by the budget's lock.
+    long poolBytes;
+    long reserveBytes;
+
+    /// @param owner equal for requests that share one part of the budget: those of a role, or of a connection
+    /// @param requireWanted throws if the client has disconnected or the deadline has passed
+    public RequestAccount(RequestBudget budget, Object owner, Runnable requireWanted) {
+        this.budget = budget;
+        this.owner = owner;
+        this.requireWanted = requireWanted;
+    }
+
+    /// Runs work on the calling thread and charges it to this account.
+    public <T> T run(Supplier<T> work) {
+        try (Scope _ = enter()) {
+            return work.get();
+        }
+    }
+
+    /// The time for which an account is bound to a thread.
+    public interface Scope extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    /// Like [#run], for work that throws checked exceptions.
+    public Scope enter() {
+        holders.incrementAndGet();
+        Account outer = Charge.bind(this);
+        return () -> {
+            Charge.bind(outer);
+            if (isLong.getAndSet(false)) {
+                int _ = budget.countLongRunning(this, -1);
+            }
+            close();
+        };
+    }
+
+    @Override
+    public void memory(long more, String what) {
+        long needed = bytes + more;
+        if (needed > granted) {
+            grow(needed, what);
+        }
+        bytes = needed;
+    }
+
+    private void grow(long needed, String what) {
+        long max = budget.requestBytesMax();
+        if (needed > max) {
+            throw CqlException.invalid(
+                    "The request needs at least %d bytes of memory, the last %d for %s; the limit is %d (%s)"
+                            .formatted(
+                                    needed,
+                                    needed - bytes,
+                                    what,
+                                    max,
+                                    RequestBudget.REQUEST_SETTING));
+        }
+        long wanted = Math.min(max, Math.max(needed, granted + granted / 4));
+        if (!budget.take(this, wanted - granted)) {
+            throw new CqlException(
+                    ErrorCode.OVERLOADED,
+                    "The request needs at least %d bytes of memory for %s, and other requests are using the budget of %d bytes (%s): retry later"
+                            .formatted(
+                                    needed, what, budget.bytesMax(), RequestBudget.BUDGET_SETTING));
+        }
+        granted = wanted;
+    }
+
+    @Override
+    public void refund(long less) {
+        bytes = Math.max(0, bytes - less);
+    }
+
+    @Override
+    public void work(long units) {
+        workLeft -= units;
+        if (workLeft < 0) {
+            workLeft = SLICE_WORK;
+            endSlice();
+        }
+    }
+
+    /// An owner's long requests together keep about one thread per processor runnable: each pauses for the slices of
+    /// the others. No permit is held, so a request that goes on to wait for a lock or a replica blocks no other.
+    @SuppressWarnings("ThreadPriorityCheck") // about platform threads
+    private void endSlice() {
+        requireWanted();
+        int running = budget.countLongRunning(this, isLong.getAndSet(true) ? 0 : 1);
+        if (running > PROCESSORS) {
+            long pause = SLICE_WORK * (running - PROCESSORS) / PROCESSORS;
+            LockSupport.parkNanos(this, Math.min(pause, PAUSE_NANOS_MAX));
+        } else if (Thread.currentThread().isVirtual()) {
+            Thread.yield();
+        }
+    }
+
+    void requireWanted() {
+        requireWanted.run();
+    }
+
+    Object owner() {
+        return owner;
+    }
+
+    /// Returns the memory to the budget, as soon as no thread runs the request. Call it once.
+    @Override
+    public void close() {
+        if (holders.decrementAndGet() == 0 && granted > FREE_BYTES) {
+            budget.release(this);
+        }
+    }
+}

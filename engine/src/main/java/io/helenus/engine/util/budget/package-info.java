@@ -1,0 +1,22 @@
+/// Accounts for the memory and the computation of requests, so that no request can stop or starve a node.
+///
+/// A node has one [RequestBudget]. Each entry point (CQL, the admin port and its console, the embedded API) runs a
+/// request with a [RequestAccount], which is bound to the thread. Code whose cost depends on the request calls the
+/// static methods of [Charge] **before** it allocates or computes; buffers made by [Charge#writer] do so when they
+/// grow. On a thread without an account (compaction, replay, replica writes) these calls do nothing.
+///
+/// | the account is | over its memory | over its work |
+/// |---|---|---|
+/// | on an event loop | the request starts again on another thread | the same |
+/// | on another thread, over the limit of one request | `Invalid` | - |
+/// | on another thread, and the budget is in use | waits; `Overloaded` after a deadline | lets other requests run; ends if its client has disconnected or its deadline has passed |
+///
+/// A charge may throw, so charge only where a request can still fail without effect: before a mutation is handed to
+/// the coordinator, never while it is applied.
+///
+/// Work is counted in units of about a nanosecond, which is one byte for code that handles bytes one at a time. It is
+/// counted rather than timed, because the simulation must repeat a run exactly.
+@NullMarked
+package io.helenus.engine.util.budget;
+
+import org.jspecify.annotations.NullMarked;

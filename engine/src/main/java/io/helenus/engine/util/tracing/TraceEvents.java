@@ -1,0 +1,89 @@
+package io.helenus.engine.util.tracing;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/// The trace events that a replica sends ahead of its response to a traced request. Integers are big-endian.
+///
+/// | field    | type   | meaning                                        |
+/// |----------|--------|------------------------------------------------|
+/// | took     | i64    | nanoseconds from the request to the response   |
+/// | events   | u16    | the number of events that follow               |
+/// | elapsed  | i64    | for each event: nanoseconds since the request  |
+/// | activity | u16, n | UTF-8                                          |
+/// | thread   | u16, n | UTF-8                                          |
+/// | response | …      | to the end; the same as without tracing        |
+public final class TraceEvents {
+    private static final int TEXT_BYTES_MAX = 1_000;
+    private static final int EVENTS_MAX = 1_000;
+
+    private TraceEvents() {}
+
+    /// What another node has told.
+    public record Answer(long tookNanos, List<TraceEvent> events, ByteBuffer rest) {
+        public Answer {
+            events = List.copyOf(events);
+        }
+    }
+
+    public static ByteBuffer encode(Trace trace, ByteBuffer answer) {
+        List<TraceEvent> all = trace.end(_ -> {});
+        List<TraceEvent> events = all.subList(0, Math.min(all.size(), EVENTS_MAX));
+        int bytes = Long.BYTES + Short.BYTES + answer.remaining();
+        List<byte[]> texts = new ArrayList<>();
+        for (TraceEvent event : events) {
+            texts.add(utf8(event.activity()));
+            texts.add(utf8(event.thread()));
+            bytes += Long.BYTES;
+        }
+        for (byte[] text : texts) {
+            bytes += Short.BYTES + text.length;
+        }
+        ByteBuffer out = ByteBuffer.allocate(bytes);
+        out.putLong(trace.elapsedNanos()).putShort((short) events.size());
+        for (int i = 0; i < events.size(); i++) {
+            out.putLong(events.get(i).elapsedNanos());
+            put(texts.get(2 * i), out);
+            put(texts.get(2 * i + 1), out);
+        }
+        return out.put(answer.duplicate()).flip();
+    }
+
+    /// Cut off where it is long: perhaps within a letter, which is shown as unknown then.
+    private static byte[] utf8(String text) {
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        return bytes.length <= TEXT_BYTES_MAX ? bytes : Arrays.copyOf(bytes, TEXT_BYTES_MAX);
+    }
+
+    private static void put(byte[] text, ByteBuffer out) {
+        out.putShort((short) text.length).put(text);
+    }
+
+    /// @throws IllegalArgumentException if this is none
+    public static Answer decode(ByteBuffer bytes) {
+        ByteBuffer in = bytes.duplicate();
+        try {
+            long took = in.getLong();
+            int count = Short.toUnsignedInt(in.getShort());
+            List<TraceEvent> events = new ArrayList<>();
+            for (int i = 0; i < count; i++) {
+                long elapsed = in.getLong();
+                String activity = text(in);
+                events.add(new TraceEvent(null, elapsed, elapsed, activity, text(in)));
+            }
+            return new Answer(took, events, in.slice());
+        } catch (BufferUnderflowException e) {
+            throw new IllegalArgumentException("A traced response is truncated", e);
+        }
+    }
+
+    private static String text(ByteBuffer in) {
+        byte[] text = new byte[Short.toUnsignedInt(in.getShort())];
+        in.get(text);
+        return new String(text, StandardCharsets.UTF_8);
+    }
+}

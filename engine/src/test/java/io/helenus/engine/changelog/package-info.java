@@ -1,5 +1,0 @@
-/// Change capture and the change log, as the replicas' storage shows them.
-@NullMarked
-package io.helenus.engine.changelog;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.helenus.engine.hints;
-
-import org.jspecify.annotations.NullMarked;

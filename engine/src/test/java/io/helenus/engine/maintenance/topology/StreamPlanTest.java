@@ -1,0 +1,80 @@
+package io.helenus.engine.maintenance.topology;
+
+import static io.helenus.engine.cluster.ClusterFixture.apply;
+import static io.helenus.engine.cluster.ClusterFixture.endpoint;
+import static io.helenus.engine.cluster.ClusterFixture.host;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.cluster.ClusterFixture;
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.ClusterTransformation;
+import io.helenus.engine.cluster.NodeState;
+import io.helenus.engine.maintenance.streaming.RangeFetch;
+import io.helenus.engine.schema.ReplicationParams;
+import io.helenus.engine.schema.SchemaTransformation;
+import io.helenus.gossip.Location;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// The sources of a node that joins a data centre with fewer nodes than replicas. Nodes 2 to 4 are in `west`, 5 and 6
+/// in `east`; both have replication factor 3, and node 7 joins `east`.
+final class StreamPlanTest {
+    private final StreamPlan plan = plan();
+
+    private static ClusterNode node(int number) {
+        return new ClusterNode(
+                host(number),
+                endpoint(number),
+                endpoint(number),
+                new Location(number < 5 ? "west" : "east", "rack1"),
+                NodeState.JOINING,
+                "",
+                List.of(number * 1_000_003L));
+    }
+
+    private static StreamPlan plan() {
+        ClusterState state = ClusterFixture.first();
+        for (int number = 2; number <= 6; number++) {
+            state = apply(state, new ClusterTransformation.Register(node(number)));
+            state = apply(state, new ClusterTransformation.FinishJoin(host(number)));
+        }
+        ReplicationParams replication =
+                ReplicationParams.networkTopology(Map.of("west", 3, "east", 3));
+        state =
+                apply(
+                        state,
+                        new ClusterTransformation.ChangeSchema(
+                                new SchemaTransformation.CreateKeyspace("ks", replication, true)));
+        state = ClusterFixture.run(state, "CREATE TABLE ks.t (k int PRIMARY KEY)");
+        return new StreamPlan(apply(state, new ClusterTransformation.Register(node(7))), node(7));
+    }
+
+    private List<RangeFetch.Part> partsWithout(int... down) {
+        return plan.of(
+                host(7),
+                address -> Arrays.stream(down).noneMatch(each -> endpoint(each).equals(address)));
+    }
+
+    @Test
+    void allLiveReplicasAreSources() {
+        assertThat(partsWithout(2, 3))
+                .isNotEmpty()
+                .allSatisfy(part ->
+                        assertThat(part.from())
+                                .containsExactlyInAnyOrder(host(4), host(5), host(6)));
+    }
+
+    @Test
+    void theyMustOverlapEveryLocalQuorum() {
+        assertThatThrownBy(() -> partsWithout(5)).hasMessageContaining("is down");
+    }
+
+    @Test
+    void theyMustOverlapEveryQuorum() {
+        assertThatThrownBy(() -> partsWithout(2, 3, 4)).hasMessageContaining("is down");
+    }
+}

@@ -1,5 +1,0 @@
-/// Tests of the format of change feed positions.
-@NullMarked
-package io.helenus.engine.query.changes;
-
-import org.jspecify.annotations.NullMarked;

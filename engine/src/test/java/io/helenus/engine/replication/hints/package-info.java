@@ -1,0 +1,4 @@
+@NullMarked
+package io.helenus.engine.replication.hints;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,49 @@
+package io.helenus.engine.replication.paxos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.GoldenFile;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class RegisterMessageTest {
+    private static final Ballot BALLOT = new Ballot(5, Long.MIN_VALUE);
+    private static final RegisterChange CHANGE =
+            new RegisterChange(new byte[] {1, 2}, true, true, new byte[] {3});
+
+    @Test
+    void theStoredProposalIsStable() throws IOException {
+        byte[] golden = GoldenFile.requireSame("paxos-register-change-1.bin", CHANGE.encode());
+        byte[] request =
+                PaxosMessage.encode(
+                        new UUID(1, 2), 60, new byte[10], new Proposal(BALLOT, BALLOT, golden));
+
+        PaxosMessage received = PaxosMessage.decode(PaxosMessage.ofRegister(request, 7));
+
+        assertThat(received.priority()).isEqualTo(7);
+        assertThat(RegisterChange.of(Objects.requireNonNull(received.proposal())))
+                .usingRecursiveComparison()
+                .isEqualTo(CHANGE);
+    }
+
+    @Test
+    void aPromiseCarriesTheWholeRegisterOrIsRefused() {
+        Register register = new Register(5, CHANGE.value(), true);
+        PaxosState state = new PaxosState(BALLOT, null, BALLOT, register);
+        byte[] response = PaxosMessage.answer(new Promise(true, state), null).toArray();
+
+        assertThat(PaxosMessage.decodeAnswer(response).state())
+                .usingRecursiveComparison()
+                .isEqualTo(state);
+        for (int length = 0; length < response.length; length++) {
+            byte[] part = Arrays.copyOf(response, length);
+            assertThatThrownBy(() -> PaxosMessage.decodeAnswer(part))
+                    .isInstanceOf(ReplicaFormatException.class);
+        }
+    }
+}

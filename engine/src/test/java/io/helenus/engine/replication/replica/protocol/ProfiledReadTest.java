@@ -1,0 +1,47 @@
+package io.helenus.engine.replication.replica.protocol;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/// The bytes that `EXPLAIN ANALYZE` adds to read requests and responses.
+class ProfiledReadTest {
+    private static final int ROWS_AT = 16;
+
+    @Test
+    void onlyAProfiledRequestHasTheFlag() {
+        ReadRequest plain =
+                new ReadRequest(
+                        new UUID(1, 2), Integer.MAX_VALUE, 100, GracePeriod.ENDLESS, List.of());
+        ByteBuffer profiled = plain.asProfiled().encode();
+
+        assertThat(plain.encode().getInt(ROWS_AT)).isEqualTo(0x7fff_ffff);
+        assertThat(profiled.getInt(ROWS_AT)).isEqualTo(0xffff_ffff);
+        assertThat(ReadRequest.decode(profiled).profiled()).isTrue();
+        assertThat(ReadRequest.decode(profiled).rowsMax()).isEqualTo(Integer.MAX_VALUE);
+    }
+
+    @Test
+    void theTrailerIsSplitFromTheResponse() {
+        ByteWriter response = new ByteWriter().writeInt(7);
+        SSTableTrailer.append(List.of(3L, 5L), response);
+
+        assertThat(SSTableTrailer.read(response.array(), response.length()))
+                .isEqualTo(new SSTableTrailer(Integer.BYTES, Set.of(3L, 5L)));
+    }
+
+    @Test
+    void aTrailerLongerThanTheResponseIsRefused() {
+        byte[] response = new ByteWriter().writeLong(3).writeInt(2).toArray();
+
+        assertThatThrownBy(() -> SSTableTrailer.read(response, response.length))
+                .isInstanceOf(ReplicaFormatException.class)
+                .hasMessage("Profiled read response of 12 bytes lists 2 SSTables");
+    }
+}

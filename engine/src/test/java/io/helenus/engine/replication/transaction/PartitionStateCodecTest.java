@@ -1,0 +1,86 @@
+package io.helenus.engine.replication.transaction;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.GoldenFile;
+import io.helenus.engine.replication.paxos.PaxosKey;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.transaction.Holder.CommitRecord;
+import io.helenus.engine.replication.transaction.Holder.Lease;
+import io.helenus.engine.replication.transaction.Holder.Lock;
+import io.helenus.engine.replication.transaction.Holder.Write;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+final class PartitionStateCodecTest {
+    private static final Lease LEASE = new Lease(new AttemptId(11, -12), "bank", 13, 1_040);
+    private static final Receipt RECEIPT = new Receipt(new byte[] {1, 2}, new byte[] {3}, 14);
+    private static final PartitionState FREE =
+            new PartitionState(15, 16, 17, List.of(-12L, 18L), null, RECEIPT);
+    private static final PartitionState LOCKED = FREE.heldBy(new Lock(LEASE, address(1)));
+    private static final PartitionState COMMITTED =
+            FREE.heldBy(
+                    new CommitRecord(
+                            LEASE,
+                            19,
+                            20,
+                            List.of(
+                                    new Write(address(2), new byte[] {4, 5, 6}, null),
+                                    new Write(address(3), new byte[0], RECEIPT))));
+
+    private static PartitionAddress address(int key) {
+        byte[] partition = {0, 0, 0, 0, 0, 0, 0, 9, 0, 1, (byte) key};
+        return new PartitionAddress("shop", new PaxosKey(new UUID(7, 8), partition));
+    }
+
+    private static void assertPinned(String name, PartitionState state) throws IOException {
+        byte[] golden = GoldenFile.requireSame(name, PartitionStateCodec.encode(state));
+        assertThat(PartitionStateCodec.decode(golden)).usingRecursiveComparison().isEqualTo(state);
+    }
+
+    @Test
+    void version1IsStable() throws IOException {
+        assertPinned("transaction-free-1.bin", FREE);
+        assertPinned("transaction-lock-1.bin", LOCKED);
+        assertPinned("transaction-record-1.bin", COMMITTED);
+    }
+
+    @Test
+    void version2IsStable() throws IOException {
+        List<TableHome> homes =
+                List.of(new TableHome(address(1), 0), new TableHome(address(2), 21));
+        List<Write> writes =
+                List.of(
+                        new Write(address(4), new byte[0], RECEIPT),
+                        new Write(address(3), new byte[0], RECEIPT),
+                        new Write(address(2), new byte[] {4, 5, 6}, null));
+
+        assertPinned("transaction-lock-2.bin", FREE.heldBy(new Lock(LEASE, address(1), homes)));
+        assertPinned(
+                "transaction-record-2.bin",
+                FREE.heldBy(new CommitRecord(LEASE, 19, 20, writes, homes)));
+    }
+
+    @Test
+    void everyTruncationIsRefused() {
+        byte[] whole = PartitionStateCodec.encode(COMMITTED);
+        for (int length = 0; length < whole.length; length++) {
+            byte[] part = Arrays.copyOf(whole, length);
+            assertThatThrownBy(() -> PartitionStateCodec.decode(part))
+                    .isInstanceOf(ReplicaFormatException.class);
+        }
+    }
+
+    @Test
+    void aLaterVersionIsNamed() {
+        byte[] bytes = PartitionStateCodec.encode(FREE);
+        bytes[0] = 3;
+        assertThatThrownBy(() -> PartitionStateCodec.decode(bytes))
+                .hasMessage(
+                        "Transaction state has format version 3, but this release reads only up to 2");
+    }
+}

@@ -1,5 +1,0 @@
-/// `RESTORE TABLE` on an embedded node that archives to a directory.
-@NullMarked
-package io.helenus.engine.restore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,108 @@
+package io.helenus.engine.storage.changefeed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.engine.GoldenFile;
+import io.helenus.engine.schema.TableOptions;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.options.ChangeFeedOption;
+import io.helenus.engine.storage.mutation.MutationFormatException;
+import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.types.NativeType;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowWriter;
+import java.io.IOException;
+import java.util.Map;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/// The stored forms of a change: the mark in hints, the batchlog and Paxos state, and the log row.
+final class ChangeFormatTest {
+    private static final UUID TRANSACTION = new UUID(1, 2);
+    private static final ChangeId ID = new ChangeId(1_800_000_000_000_000L, -7, 3);
+    private static final long TOKEN = 42;
+
+    private static ByteWriter mutation(int value) {
+        byte[] key = new ByteWriter().writeInt(1).toArray();
+        ByteWriter row = new ByteWriter();
+        new RowWriter()
+                .beginLiveRow(row, 5)
+                .cell(1, 5, new ByteWriter().writeInt(value).toArray(), 0, 4)
+                .end();
+        return new MutationWriter()
+                .begin(9, TOKEN, key, 0, key.length)
+                .partitionDeletion(4, 4)
+                .entry(new ByteWriter().writeByte(RowKeys.ROW_END), row)
+                .finish();
+    }
+
+    private static byte[] marked() {
+        ByteWriter mutation = mutation(10);
+        ChangeMark.append(
+                mutation,
+                ID.index(),
+                new ChangeMark.Details(
+                        ChangeKind.WRITE, TRANSACTION, 4, mutation(11), mutation(12)));
+        byte[] bytes = mutation.toArray();
+        ChangeMark.stamp(bytes, ChangeMark.find(bytes, 0, bytes.length), ID.time(), ID.origin());
+        return bytes;
+    }
+
+    @Test
+    void aMarkedMutationBecomesALogRow() throws IOException {
+        byte[] marked = GoldenFile.requireSame("change-mark-v1.bin", marked());
+        TableSchema table =
+                TableSchema.builder("ks", "t", TRANSACTION)
+                        .partitionKey("k", NativeType.INT)
+                        .options(
+                                TableOptions.DEFAULT.withChangeFeed(
+                                        ChangeFeedOption.of(Map.of("enabled", "true"))))
+                        .build();
+        int mark = ChangeMark.find(marked, 0, marked.length);
+        ByteWriter written = new ChangeLogWriter(table, null).rowOf(marked, 0, mark, marked.length);
+        byte[] row = GoldenFile.requireSame("change-row-v1.bin", written.toArray());
+
+        MutationReader reader = new MutationReader().wrap(row, 0, row.length);
+        reader.check();
+        reader.next();
+        ByteWriter key =
+                new ByteWriter()
+                        .writeBytes(row, reader.partitionOffset(), reader.partitionLength())
+                        .writeBytes(row, reader.positionOffset(), reader.positionLength());
+        ChangeRecord record = new ChangeRecord();
+        assertThat(record.wrap(row, reader.valueOffset(), reader.valueLength())).isTrue();
+
+        long stream = ChangeStreams.bucketEnd(TOKEN);
+        assertThat(LoggedChange.of(key.array(), 0, record))
+                .isEqualTo(
+                        new LoggedChange(ID, stream, "1: range (10)", "range (11)", "range (12)"));
+        assertThat(key.toArray())
+                .isEqualTo(ChangeStreams.writeKey(new ByteWriter(), stream, ID).toArray());
+        assertThat(record.token()).isEqualTo(TOKEN);
+        assertThat(record.transactionId()).isEqualTo(TRANSACTION);
+        assertThat(record.transactionChanges()).isEqualTo(4);
+        assertThat(row.length).isLessThan(marked.length + ChangeLogWriter.OVERHEAD_BYTES);
+    }
+
+    @Test
+    void aReplicaRefusesATruncatedMark() {
+        byte[] marked = marked();
+        int length = ChangeMark.find(marked, 0, marked.length) + ChangeMark.DETAILS;
+
+        assertThatThrownBy(() -> new MutationReader().wrap(marked, 0, length).check())
+                .isInstanceOf(MutationFormatException.class);
+    }
+
+    @Test
+    void theBucketsCoverTheRing() {
+        assertThat(ChangeStreams.bucketEnd(Long.MIN_VALUE)).isEqualTo(ChangeStreams.endOfBucket(0));
+        for (int bucket = 1; bucket < ChangeStreams.BUCKETS; bucket++) {
+            assertThat(ChangeStreams.bucketEnd(ChangeStreams.endOfBucket(bucket - 1) + 1))
+                    .isEqualTo(ChangeStreams.endOfBucket(bucket));
+        }
+        assertThat(ChangeStreams.endOfBucket(ChangeStreams.BUCKETS - 1)).isEqualTo(Long.MAX_VALUE);
+    }
+}

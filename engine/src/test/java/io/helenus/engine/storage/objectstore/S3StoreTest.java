@@ -1,0 +1,152 @@
+package io.helenus.engine.storage.objectstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.helenus.testing.S3Server;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("ci")
+final class S3StoreTest extends ObjectStoreContract {
+    private static final RetryPolicy RETRIES =
+            new RetryPolicy(3, Duration.ofMinutes(1), Duration.ZERO);
+
+    @TempDir private static Path directory;
+    private static S3Server server;
+    private static int stores;
+
+    @BeforeAll
+    static void start() throws IOException {
+        server = new S3Server(directory.resolve("s3"));
+    }
+
+    @AfterAll
+    static void stop() throws IOException {
+        server.close();
+    }
+
+    @Override
+    ObjectStore emptyStore() throws Exception {
+        server.fault("kind=none");
+        return open(server.location("test/" + stores++), S3Server.CREDENTIALS, RETRIES);
+    }
+
+    private static ObjectStore open(
+            String location, Map<String, String> variables, RetryPolicy retries) {
+        return new S3Store(
+                (StoreLocation.Bucket) StoreLocation.parse(location),
+                new AwsEnvironment(variables, directory),
+                retries,
+                InstantSource.system(),
+                new Random(1)::nextLong);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"error", "throttle", "down", "truncate", "lose"})
+    void everyRequestSurvivesATransientFault(String kind) throws Exception {
+        byte[] large = bytes(TWO_PARTS);
+        for (int shift = 0; shift < 2; shift++) { // so that each request is hit once
+            server.fault("kind=" + kind + "&every=2");
+            if (shift == 1) {
+                store.delete("none");
+            }
+            store.put("large", large);
+            assertThat(store.putIfAbsent("small", bytes(5))).isTrue();
+            assertThat(store.get("small")).isEqualTo(bytes(5));
+            assertThat(store.get("large", 100, 50)).isEqualTo(Arrays.copyOfRange(large, 100, 150));
+            assertThat(store.find("none")).isEmpty();
+            store.delete("small");
+            assertThat(store.list(""))
+                    .extracting(ObjectInfo::size)
+                    .containsExactly((long) TWO_PARTS);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "error, HTTP 500 InternalError: Injected fault (3 attempts)",
+        "throttle, HTTP 503 SlowDown",
+        "denied, HTTP 403 AccessDenied",
+        "down, the connection to 127.0.0.1",
+        "truncate, the connection to 127.0.0.1"
+    })
+    void aLastingFaultIsNamedAndIsNotAMissingObject(String kind, String cause) throws Exception {
+        store.put("a", bytes(100));
+        server.fault("kind=" + kind);
+
+        assertThatThrownBy(() -> store.get("a"))
+                .isExactlyInstanceOf(ObjectStoreException.class)
+                .hasMessageContainingAll("Cannot read s3://helenus/test/", cause);
+        assertThatThrownBy(() -> store.list("")).hasMessageContainingAll("Cannot list", cause);
+        assertThatThrownBy(() -> store.find("b")).isExactlyInstanceOf(ObjectStoreException.class);
+    }
+
+    @Test
+    void aRequestWithoutAResponseEnds() throws Exception {
+        server.fault("kind=hang");
+        RetryPolicy brief = new RetryPolicy(2, Duration.ofMillis(100), Duration.ZERO);
+        try (ObjectStore hanging = open(server.location("hang"), S3Server.CREDENTIALS, brief)) {
+            assertThatThrownBy(() -> hanging.get("a"))
+                    .hasMessageContainingAll("127.0.0.1", "(2 attempts)");
+        }
+    }
+
+    @Test
+    void aListingSpansPages() throws Exception {
+        List<String> keys = IntStream.range(0, 1005).mapToObj("%04d/a"::formatted).toList();
+        for (String key : keys) {
+            store.put(key, new byte[0]);
+        }
+        var _ = server.requests();
+
+        assertThat(store.list("")).extracting(ObjectInfo::key).isEqualTo(keys);
+        assertThat(server.requests()).anyMatch(request -> request.contains("continuation-token"));
+        assertThat(store.folders("")).hasSameSizeAs(keys);
+    }
+
+    @Test
+    void aMissingBucketIsNotAMissingObject() {
+        try (ObjectStore missing =
+                open("s3://missing?endpoint=" + server.endpoint(), S3Server.CREDENTIALS, RETRIES)) {
+            assertThatThrownBy(() -> missing.find("a")).hasMessageContaining("NoSuchBucket");
+            assertThatThrownBy(() -> missing.list("")).hasMessageContaining("NoSuchBucket");
+        }
+    }
+
+    @Test
+    void wrongCredentialsAreNamedAndCorrectedOnesAreFound() throws Exception {
+        Path file = directory.resolve("rotated");
+        String profile = "[default]\naws_access_key_id = helenus\naws_secret_access_key = ";
+        Files.writeString(file, profile + "wrong-secret");
+        try (ObjectStore rotated =
+                open(
+                        server.location("rotated"),
+                        Map.of("AWS_SHARED_CREDENTIALS_FILE", file.toString()),
+                        RETRIES)) {
+            assertThatThrownBy(() -> rotated.find("a"))
+                    .hasMessageContaining("SignatureDoesNotMatch")
+                    .hasMessageNotContainingAny("wrong-secret", "attempts");
+
+            Files.writeString(file, profile + "helenus-secret");
+
+            assertThat(rotated.find("a")).isEmpty();
+        }
+    }
+}

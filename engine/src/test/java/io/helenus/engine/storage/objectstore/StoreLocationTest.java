@@ -1,0 +1,97 @@
+package io.helenus.engine.storage.objectstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Locations, and the endpoint and credentials that they lead to. Nothing is contacted.
+final class StoreLocationTest {
+    private static final Map<String, String> KEYS =
+            Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "secret");
+
+    @TempDir private Path home;
+
+    @ParameterizedTest
+    @CsvSource({
+        "file:///mnt/my%20backups/, file:///mnt/my backups",
+        "s3://bucket/, s3://bucket",
+        "s3://bucket/a/b//, s3://bucket/a/b",
+        "s3://bucket?region=r&endpoint=http://h:1, s3://bucket?endpoint=http://h:1&region=r"
+    })
+    void spellingsOfOneLocationAreEqual(String text, String canonical) {
+        assertThat(StoreLocation.parse(text))
+                .isEqualTo(StoreLocation.parse(canonical))
+                .hasToString(canonical);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/mnt/backups, neither scheme",
+        "file://backups, must be absolute",
+        "s3://id:secret@bucket, credentials belong in",
+        "s3://b, 3 to 255",
+        "s3://bucket/../x, a prefix has",
+        "s3://bucket?secret=x, no option 'secret'",
+        "s3://bucket?region, exactly one value",
+        "s3://bucket?endpoint=host:9000, an endpoint is"
+    })
+    void anInvalidLocationIsRefusedWithTheReason(String text, String reason) {
+        assertThatThrownBy(() -> StoreLocation.parse(text)).hasMessageContaining(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "s3://bucket/p, https://bucket.s3.us-east-1.amazonaws.com/",
+        "s3://a.bucket?region=eu-west-1, https://s3.eu-west-1.amazonaws.com/a.bucket/",
+        "s3://bucket?endpoint=https://store:443/, https://store/bucket/",
+        "s3://bucket?endpoint=http://[::1]:9000, http://[::1]:9000/bucket/"
+    })
+    void aBucketHasAUrl(String location, String url) throws IOException {
+        assertThat(resolve(location, KEYS).bucketUrl()).isEqualTo(url);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE"})
+    void aNamedProfileWinsOverTheVariables(String charset) throws IOException {
+        Path aws = Files.createDirectory(home.resolve(".aws"));
+        Files.writeString(
+                aws.resolve("credentials"),
+                "\uFEFF[backup]\r\n# aws_access_key_id = old\r\naws_access_key_id=a\r\n"
+                        + "aws_secret_access_key = b=\r\naws_session_token = c\r\n[default]\r\naws_access_key_id=x",
+                Charset.forName(charset));
+        Files.writeString(
+                aws.resolve("config"), "[profile backup]\nregion = r\nendpoint_url = http://h:1\n");
+
+        AwsEnvironment.Access access = resolve("s3://bucket?profile=backup", KEYS);
+
+        assertThat(access.bucketUrl()).isEqualTo("http://h:1/bucket/");
+        assertThat(access.region()).isEqualTo("r");
+        assertThat(access.credentials().accessKey()).isEqualTo("a");
+        assertThat(access.credentials().secretKey()).isEqualTo("b=");
+        assertThat(access.credentials().sessionToken()).contains("c");
+        assertThat(resolve("s3://bucket", KEYS).credentials().accessKey()).isEqualTo("id");
+    }
+
+    @Test
+    void missingCredentialsSayWhereTheyBelong() {
+        assertThatThrownBy(() -> resolve("s3://bucket", Map.of()))
+                .hasMessageContainingAll(
+                        "AWS_ACCESS_KEY_ID", home.resolve(".aws/credentials").toString());
+    }
+
+    private AwsEnvironment.Access resolve(String location, Map<String, String> variables)
+            throws IOException {
+        return new AwsEnvironment(variables, home)
+                .resolve((StoreLocation.Bucket) StoreLocation.parse(location));
+    }
+}

@@ -1,4 +1,0 @@
-@NullMarked
-package io.helenus.engine.tracing;
-
-import org.jspecify.annotations.NullMarked;

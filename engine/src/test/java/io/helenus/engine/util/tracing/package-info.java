@@ -1,0 +1,4 @@
+@NullMarked
+package io.helenus.engine.util.tracing;
+
+import org.jspecify.annotations.NullMarked;

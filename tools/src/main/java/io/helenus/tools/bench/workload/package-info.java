@@ -1,9 +1,0 @@
-/// The standard workloads of `helenus bench`: their tables, requests and checks.
-///
-/// A [io.helenus.tools.bench.workload.Workload] is created on the main thread, which may block. Its requests are made and
-/// its responses are checked on the driver's event loops and the pacing thread, concurrently and without blocking.
-/// Every value is a function of its key, so one process can check what another has written.
-@NullMarked
-package io.helenus.tools.bench.workload;
-
-import org.jspecify.annotations.NullMarked;

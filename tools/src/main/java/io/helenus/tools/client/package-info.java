@@ -1,6 +1,0 @@
-/// What `helenus bulk export`, `migrate`, `changes` and `bench` share as clients of the Java driver: addresses, login options,
-/// sessions, retries with backoff, paged reads and checkpoint files. Any thread may use these classes, except the driver's own, because they block.
-@NullMarked
-package io.helenus.tools.client;
-
-import org.jspecify.annotations.NullMarked;

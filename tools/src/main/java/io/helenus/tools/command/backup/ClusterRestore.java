@@ -1,0 +1,237 @@
+package io.helenus.tools.command.backup;
+
+import io.helenus.engine.backup.BackupException;
+import io.helenus.engine.backup.archive.format.ClusterDefinitions;
+import io.helenus.engine.backup.restore.cluster.RecoveryRoutes;
+import io.helenus.engine.backup.restore.cluster.RestoreSelection;
+import io.helenus.engine.cluster.FeatureLevel;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.describe.SnapshotText;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.engine.util.json.Json;
+import io.helenus.tools.command.nodetool.AdminClient;
+import io.helenus.tools.command.nodetool.AdminFailure;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// Restores a backup or the archive with the nodes' own mechanism; the package describes the steps. Every step leaves
+/// what exists as it is, so running it again resumes it.
+record ClusterRestore(
+        RestoreOptions options, TargetCluster cluster, AdminClient admin, PrintWriter out) {
+    /// The nodes cannot run this restore. Nothing has been changed.
+    static final class UnavailableException extends IOException {
+        private UnavailableException(String reason, @Nullable Exception cause) {
+            super(reason, cause);
+        }
+    }
+
+    /// @param location null for the nodes' `backup_location`
+    /// @param backup null for the archive
+    /// @param at null for a backup
+    record Source(
+            @Nullable StoreLocation location,
+            @Nullable String backup,
+            @Nullable String at,
+            @Nullable String cluster) {}
+
+    void run(Source source) throws IOException, AdminFailure, InterruptedException {
+        List<String> ignored = ignoredHosts(probe());
+        Json.Members plan = plan(source);
+        ClusterDefinitions definitions =
+                ClusterDefinitions.decode(Base64.getDecoder().decode(plan.text("definitions")));
+        Source resolved = source;
+        if (source.backup() == null) {
+            resolved =
+                    new Source(source.location(), null, plan.text("moment"), plan.text("cluster"));
+            out.printf("Restoring cluster %s as of %s%n", resolved.cluster(), resolved.at());
+        } else {
+            out.printf("Restoring backup %s, taken at %s%n", source.backup(), plan.text("moment"));
+        }
+        plan.texts("warnings").forEach(warning -> out.println("Warning: " + warning));
+        out.flush();
+        createKeyspaces(definitions, source.backup() == null);
+        List<TableSchema> started = new ArrayList<>();
+        List<TableSchema> withViews = new ArrayList<>();
+        for (Json.Members planned : plan.objects("tables")) {
+            TableSchema table =
+                    Objects.requireNonNull(
+                            definitions
+                                    .schema()
+                                    .table(planned.text("keyspace"), planned.text("table")));
+            if (planned.text("action").equals("none")) {
+                out.printf(
+                        "Table %s is left as it is: it was restored as of %s%n",
+                        table, planned.text("restored_as_of"));
+            } else {
+                var _ =
+                        admin.post(
+                                RecoveryRoutes.PATH,
+                                parameters(resolved)
+                                        .put("keyspace", table.keyspace())
+                                        .put("table", table.name())
+                                        .put("rate", options.rate())
+                                        .putTexts("ignore", ignored));
+                started.add(table);
+            }
+            if (planned.bool("create_views")) {
+                withViews.add(table);
+            }
+        }
+        List<String> problems = new ArrayList<>();
+        RestoreWatch watch = new RestoreWatch(admin, out, cluster.warnings(), problems);
+        withViews.removeAll(watch.awaitTables(started));
+        watch.awaitViews(createViews(definitions.schema(), withViews, problems));
+        try {
+            int roles = options.finish(definitions.roles(), cluster, admin, problems);
+            RestoreCommand.printResult(out, started.size(), watch.totalBytes(), roles);
+        } catch (BackupException e) {
+            throw new BackupException(
+                    "%s%nAfter removing the cause, repeat the command with --resume%s"
+                            .formatted(
+                                    e.getMessage(), options.merge() ? " instead of --merge" : ""),
+                    e);
+        }
+    }
+
+    /// Comes before any key is sent, which an earlier release would write to its audit log.
+    private Json.Members probe() throws UnavailableException {
+        Json.Members status;
+        try {
+            status = admin.get(RecoveryRoutes.PATH);
+        } catch (AdminFailure e) {
+            throw new UnavailableException(
+                    "The admin port does not offer restores: " + e.getMessage(), e);
+        }
+        if (!cluster.hasNode(UUID.fromString(status.text("host_id")))) {
+            throw new UnavailableException(
+                    "The admin port (--port) and the CQL port (--native-port) belong to different clusters",
+                    null);
+        }
+        if (status.whole("feature_level") < FeatureLevel.SIX) {
+            throw new UnavailableException(
+                    "The cluster is at feature level %d, and needs %d: upgrade all nodes"
+                            .formatted(status.whole("feature_level"), FeatureLevel.SIX),
+                    null);
+        }
+        return status;
+    }
+
+    private Json.Members plan(Source source) throws AdminFailure, IOException {
+        Json.Members plan =
+                admin.post(
+                        RecoveryRoutes.PATH + "/plan",
+                        parameters(source)
+                                .putTexts("keyspaces", options.selection().keyspaces())
+                                .putTexts("tables", options.selection().tables())
+                                .put("resume", options.resume()));
+        if (plan.get("unreadable") != null) {
+            throw new UnavailableException(plan.text("unreadable"), null);
+        }
+        if (source.backup() != null
+                && WorkDirectory.hasJournal(
+                        options.work(),
+                        UUID.fromString(plan.text("backup_id")),
+                        cluster.identity())) {
+            throw new UnavailableException("This machine has begun the restore", null);
+        }
+        if (plan.get("refusal") != null) {
+            throw new BackupException(plan.text("refusal"));
+        }
+        return plan;
+    }
+
+    private Json.Members parameters(Source source) {
+        StoreLocation location = source.location();
+        return Json.object()
+                .put("from", location == null ? null : location.toString())
+                .put("name", source.backup())
+                .put("at", source.at())
+                .put("cluster", source.cluster())
+                .put("merge", options.merge())
+                .putTexts(
+                        AdminRequest.KEYS,
+                        options.keys().all().stream()
+                                .map(key -> Base64.getEncoder().encodeToString(key.export()))
+                                .toList());
+    }
+
+    private List<String> ignoredHosts(Json.Members status) throws IOException {
+        List<String> hosts = new ArrayList<>();
+        for (InetSocketAddress address : options.ignored()) {
+            List<String> matching =
+                    status.objects("nodes").stream()
+                            .filter(node ->
+                                    node.text("address")
+                                                    .equals(address.getAddress().getHostAddress())
+                                            && (address.getPort() == 0
+                                                    || address.getPort() == node.whole("port")))
+                            .map(node -> node.text("host_id"))
+                            .toList();
+            if (matching.isEmpty()) {
+                throw new BackupException(
+                        "--ignore %s: the cluster has no such node; its nodes are %s"
+                                .formatted(
+                                        address.getHostString(),
+                                        status.objects("nodes").stream()
+                                                .map(node ->
+                                                        node.text("address")
+                                                                + ":"
+                                                                + node.whole("port"))
+                                                .collect(Collectors.joining(", "))));
+            }
+            hosts.addAll(matching);
+        }
+        return hosts;
+    }
+
+    /// The archive has no rows of a keyspace without durable writes, so its tables are created here.
+    private void createKeyspaces(ClusterDefinitions definitions, boolean isArchive)
+            throws IOException {
+        RestoreSelection selection = options.selection();
+        for (KeyspaceSchema keyspace : definitions.schema().keyspaces().values()) {
+            List<TableSchema> tables =
+                    keyspace.tables().values().stream()
+                            .filter(table -> !table.isView() && selection.has(table))
+                            .toList();
+            if (selection.hasWhole(keyspace.name()) || !tables.isEmpty()) {
+                cluster.createKeyspace(keyspace, selection.hasWhole(keyspace.name()), tables);
+            }
+            for (TableSchema table : tables) {
+                if (isArchive && !keyspace.durableWrites() && !cluster.has(table)) {
+                    for (String statement : SchemaRestore.statements(keyspace, table)) {
+                        cluster.execute(statement);
+                    }
+                }
+            }
+        }
+    }
+
+    /// @return the views that exist afterwards
+    private List<TableSchema> createViews(
+            Schema schema, List<TableSchema> bases, List<String> problems) throws IOException {
+        List<TableSchema> views = new ArrayList<>();
+        for (TableSchema base : bases) {
+            KeyspaceSchema keyspace = Objects.requireNonNull(schema.keyspace(base.keyspace()));
+            for (TableSchema view : keyspace.viewsOf(base)) {
+                String rejection = cluster.tryExecute(SnapshotText.of(view, keyspace));
+                if (rejection == null) {
+                    views.add(view);
+                } else {
+                    problems.add("Materialized view %s: %s".formatted(view, rejection));
+                }
+            }
+        }
+        return views;
+    }
+}

@@ -1,0 +1,35 @@
+package io.helenus.tools.command.backup;
+
+import io.helenus.engine.backup.BackupRepository;
+import io.helenus.engine.node.backup.NodeLocation;
+import io.helenus.engine.node.backup.ObjectStores;
+import io.helenus.engine.storage.objectstore.ObjectStore;
+import io.helenus.engine.storage.objectstore.RetryPolicy;
+import io.helenus.engine.storage.objectstore.StoreLocation;
+import io.helenus.tools.command.nodetool.AdminFailure;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// A command that works through a node, or directly on a location.
+abstract class LocationAction extends BackupAction {
+    @Option(
+            names = "--from",
+            paramLabel = "LOCATION",
+            converter = Location.class,
+            description =
+                    "Work directly on this location (file:///path or s3://bucket/prefix), without a node.")
+    private @Nullable StoreLocation from;
+
+    abstract int work(Backups backups) throws IOException, AdminFailure;
+
+    @Override
+    public final Integer call() throws IOException, AdminFailure {
+        if (from == null) {
+            return work(new RemoteBackups(admin(security())));
+        }
+        try (ObjectStore store = ObjectStores.open(from, RetryPolicy.BACKGROUND)) {
+            return work(new DirectBackups(new BackupRepository(NodeLocation.objectsIn(store))));
+        }
+    }
+}

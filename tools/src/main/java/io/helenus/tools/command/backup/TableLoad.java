@@ -1,0 +1,160 @@
+package io.helenus.tools.command.backup;
+
+import io.helenus.engine.Helenus;
+import io.helenus.engine.backup.BackupException;
+import io.helenus.engine.backup.objects.DamagedObjectException;
+import io.helenus.engine.backup.objects.SSTableObjects;
+import io.helenus.engine.backup.objects.StoredObject;
+import io.helenus.engine.bulk.BulkEnvironment;
+import io.helenus.engine.bulk.SSTablePart;
+import io.helenus.engine.bulk.TokenRanges;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.engine.storage.objectstore.ObjectNotFoundException;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.tools.lib.load.LoadSettings;
+import io.helenus.tools.lib.load.SSTableLoader;
+import io.helenus.tools.lib.load.WorkFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/// Downloads the SSTables of tables in batches, and streams them to their replicas. It continues after an object that is
+/// missing or damaged, because other replicas may have its rows. One thread runs it; any thread may read its progress.
+final class TableLoad {
+    private static final long BATCH_BYTES = 256 << 20;
+    private static final int BATCH_FILES = 64;
+
+    private final SSTableObjects objects;
+    private final Function<TableSchema, LoadSettings> settings;
+    private final RestoreJournal journal;
+    private final List<String> problems;
+    private final StorageFiles rawFiles = new NioStorageFiles();
+    private final AtomicLong downloadedBytes = new AtomicLong();
+    private volatile LongSupplier loadedBytes = () -> 0;
+
+    /// @param settings whose work directory is empty, and used by nothing else
+    /// @param problems receives each missing or damaged object
+    TableLoad(
+            SSTableObjects objects,
+            Function<TableSchema, LoadSettings> settings,
+            RestoreJournal journal,
+            List<String> problems) {
+        this.objects = objects;
+        this.settings = settings;
+        this.journal = journal;
+        this.problems = problems;
+    }
+
+    /// Downloading and loading count half each.
+    long doneBytes() {
+        return (downloadedBytes.get() + loadedBytes.getAsLong()) / 2;
+    }
+
+    void run(RestorePlan.Table table) throws IOException, InterruptedException {
+        List<RestorePlan.Source> batch = new ArrayList<>();
+        for (RestorePlan.Source source : table.sources()) {
+            if (source.ranges().isEmpty() || journal.has(table.schema(), step(source))) {
+                downloadedBytes.addAndGet(source.object().bytes());
+                addLoaded(source.object().bytes());
+                continue;
+            }
+            batch.add(source);
+            if (batch.size() == BATCH_FILES || bytes(batch) >= BATCH_BYTES) {
+                load(table.schema(), batch);
+                batch.clear();
+            }
+        }
+        load(table.schema(), batch);
+    }
+
+    private void addLoaded(long bytes) {
+        long total = loadedBytes.getAsLong() + bytes;
+        loadedBytes = () -> total;
+    }
+
+    private static String step(RestorePlan.Source source) {
+        return source.hostId() + " " + source.object().sha256();
+    }
+
+    private static long bytes(List<RestorePlan.Source> batch) {
+        return batch.stream().mapToLong(source -> source.object().bytes()).sum();
+    }
+
+    private void load(TableSchema table, List<RestorePlan.Source> batch)
+            throws IOException, InterruptedException {
+        LoadSettings target = settings.apply(table);
+        List<RestorePlan.Source> downloaded = new ArrayList<>();
+        List<Path> files = new ArrayList<>();
+        try {
+            for (RestorePlan.Source source : batch) {
+                Path file =
+                        target.work()
+                                .resolve(
+                                        downloaded.size()
+                                                + "-"
+                                                + source.object().sha256()
+                                                + ".sst");
+                if (download(table, source.object(), file)) {
+                    downloaded.add(source);
+                    trim(table, source.ranges(), target.files(), file).ifPresent(files::add);
+                }
+            }
+            send(target, files, bytes(batch));
+        } finally {
+            WorkFiles.deleteContents(target.work());
+        }
+        for (RestorePlan.Source source : downloaded) {
+            journal.add(table, step(source));
+        }
+    }
+
+    private boolean download(TableSchema table, StoredObject object, Path file) throws IOException {
+        try {
+            objects.download(object, rawFiles, file, downloadedBytes::addAndGet);
+            return true;
+        } catch (ObjectNotFoundException | DamagedObjectException e) {
+            problems.add("Table %s: %s".formatted(table, e.getMessage()));
+            return false;
+        }
+    }
+
+    /// Rows outside the ranges of their node may have been deleted since the node handed them over.
+    ///
+    /// @return an SSTable with only the rows in the ranges; empty if there are none
+    private Optional<Path> trim(
+            TableSchema table, TokenRanges ranges, StorageFiles files, Path file)
+            throws IOException {
+        BulkEnvironment environment = Helenus.bulkEnvironment(1).withFiles(files);
+        TokenRanges others = ranges.complement();
+        try {
+            if (others.isEmpty() || !new SSTablePart(environment, table, others).hasRows(file)) {
+                return Optional.of(file);
+            }
+            Path trimmed = file.resolveSibling("trimmed-" + file.getFileName());
+            boolean hasRows = new SSTablePart(environment, table, ranges).write(file, trimmed);
+            rawFiles.delete(file);
+            return hasRows ? Optional.of(trimmed) : Optional.empty();
+        } catch (CorruptSSTableException | SSTableVersionException e) {
+            throw new BackupException("Table %s: %s".formatted(table, e.getMessage()), e);
+        }
+    }
+
+    private void send(LoadSettings target, List<Path> files, long bytes)
+            throws IOException, InterruptedException {
+        long before = loadedBytes.getAsLong();
+        if (!files.isEmpty()) {
+            SSTableLoader loader = SSTableLoader.prepare(target);
+            loadedBytes = () -> before + Math.min(bytes, loader.progress().done());
+            var _ = loader.load(files);
+        }
+        loadedBytes = () -> before + bytes;
+    }
+}

@@ -1,0 +1,131 @@
+package io.helenus.tools.command.backup;
+
+import com.datastax.oss.driver.api.core.ConsistencyLevel;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
+import io.helenus.engine.backup.BackupException;
+import io.helenus.engine.schema.KeyspaceSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.describe.KeyspaceText;
+import io.helenus.tools.command.bulk.CqlContact;
+import io.helenus.tools.command.migrate.Cql;
+import io.helenus.tools.lib.client.DriverFailures;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/// The CQL session of a restore.
+///
+/// @param warnings receives those of the server
+record TargetCluster(CqlContact contact, PrintWriter warnings) {
+
+    /// The same session without warnings.
+    TargetCluster quiet() {
+        return new TargetCluster(contact, new PrintWriter(Writer.nullWriter()));
+    }
+
+    /// @return the server's reason if it rejects the statement, otherwise null
+    /// @throws IOException if the cluster is unavailable
+    @Nullable String tryExecute(String cql) throws IOException {
+        try {
+            for (String warning : contact.session().execute(cql).getExecutionInfo().getWarnings()) {
+                warnings.println("Warning: " + warning);
+            }
+            return null;
+        } catch (QueryValidationException e) {
+            return DriverFailures.describe(e);
+        } catch (DriverException e) {
+            throw new IOException(DriverFailures.describe(e), e);
+        }
+    }
+
+    /// @throws BackupException if the cluster rejects the statement
+    void execute(String statement) throws IOException {
+        String rejection = tryExecute(statement);
+        if (rejection != null) {
+            throw new BackupException(
+                    "The cluster rejected '%s …': %s"
+                            .formatted(statement.lines().findFirst().orElse(""), rejection));
+        }
+    }
+
+    /// Creates a keyspace with its types and functions. What exists stays as it is.
+    ///
+    /// @param isWhole false to create functions only if the tables may need them
+    void createKeyspace(KeyspaceSchema keyspace, boolean isWhole, List<TableSchema> tables)
+            throws IOException {
+        if (!has(keyspace)) {
+            String rejection = tryExecute(KeyspaceText.keyspace(keyspace));
+            if (rejection != null) {
+                throw new BackupException(
+                        "Cannot create keyspace %s: %s. To restore with another replication, create the keyspace first"
+                                .formatted(keyspace.name(), rejection));
+            }
+        }
+        // A column's mask may be a user-defined function.
+        boolean hasMasks =
+                tables.stream()
+                        .flatMap(table -> table.columns().stream())
+                        .anyMatch(column -> column.mask() != null);
+        if (isWhole || hasMasks) {
+            for (String statement : KeyspaceText.typesAndFunctions(keyspace)) {
+                execute(statement);
+            }
+        }
+    }
+
+    private boolean has(KeyspaceSchema keyspace) throws IOException {
+        return hasRow(
+                "SELECT keyspace_name FROM system_schema.keyspaces WHERE keyspace_name = ?",
+                keyspace.name());
+    }
+
+    boolean has(TableSchema table) throws IOException {
+        return hasRow(
+                "SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
+                table.keyspace(),
+                table.name());
+    }
+
+    boolean hasRows(TableSchema table) throws IOException {
+        return hasRow(
+                SimpleStatement.newInstance(
+                                "SELECT * FROM %s LIMIT 1"
+                                        .formatted(Cql.name(table.keyspace(), table.name())))
+                        .setConsistencyLevel(ConsistencyLevel.QUORUM));
+    }
+
+    boolean hasGracePeriod(TableSchema table, int seconds) throws IOException {
+        return hasRow(
+                "SELECT id FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ? AND gc_grace_seconds = ? ALLOW FILTERING",
+                table.keyspace(),
+                table.name(),
+                seconds);
+    }
+
+    private boolean hasRow(String query, Object... values) throws IOException {
+        return hasRow(SimpleStatement.newInstance(query, values));
+    }
+
+    private boolean hasRow(SimpleStatement query) throws IOException {
+        try {
+            return contact.session().execute(query).one() != null;
+        } catch (DriverException e) {
+            throw new IOException(DriverFailures.describe(e), e);
+        }
+    }
+
+    boolean hasNode(UUID hostId) {
+        return contact.session().getMetadata().getNodes().containsKey(hostId);
+    }
+
+    /// The lowest host id, which tells one cluster from another.
+    UUID identity() {
+        return Collections.min(contact.session().getMetadata().getNodes().keySet());
+    }
+}

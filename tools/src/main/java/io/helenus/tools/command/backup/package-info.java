@@ -1,0 +1,34 @@
+/// `helenus backup`. [io.helenus.engine.backup] takes the backups and defines their format.
+///
+/// `create` runs on a node. `list`, `verify` and `delete` run on a node too, or with `--from` in this process, which
+/// needs no cluster; both ways give the same JSON (`Backups`).
+///
+/// # A restore
+///
+/// `ClusterRestore` drives it, and the nodes move the rows ([io.helenus.engine.backup.restore.cluster]). It keeps no state.
+///
+/// 1. A node resolves the source, returns its definitions, and checks that every table can be restored.
+/// 2. The tool creates the missing keyspaces, types and functions by CQL.
+/// 3. It starts the restore of each table, and `RestoreWatch` follows them.
+/// 4. It creates the missing views, and waits for their builds.
+/// 5. `RoleRestore` creates the roles, last, so that applications cannot log in to a half-restored cluster.
+///
+/// # A restore through this machine
+///
+/// `LoadingRestore` restores a named backup if the nodes cannot: below feature level 6, without the admin port or a
+/// superuser, or from a location that only this machine can read. It is a client with the user's permissions.
+///
+/// 1. `RestorePlan` selects the tables and their SSTables from the manifests.
+/// 2. `SchemaRestore` creates the missing schema by CQL. A table keeps its id and its column ids, so its SSTables need no
+///    rewriting.
+/// 3. `TableLoad` downloads a batch of SSTables, cuts off the ranges that their node did not own, and streams them to the
+///    current replicas with [io.helenus.tools.lib.load]. The replicas compute indexes and view updates.
+/// 4. `RoleRestore` creates the roles.
+///
+/// `RestoreJournal` records each finished step in the work directory, for `--resume`.
+///
+/// **Threads.** The calling thread does the work and blocks; another one reports the progress.
+@NullMarked
+package io.helenus.tools.command.backup;
+
+import org.jspecify.annotations.NullMarked;

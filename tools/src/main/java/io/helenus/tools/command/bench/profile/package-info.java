@@ -1,0 +1,11 @@
+/// Workloads from a user's YAML profile; `tools/BENCH.md` describes the file.
+///
+/// A profile's data set has numbered partitions, each with numbered rows. Every value is a function of its column's name
+/// and these two numbers, so reads can be checked without a record of the writes.
+/// [io.helenus.tools.command.bench.profile.Profile] parses the file, `ValueGenerator` maps numbers to values of a CQL type,
+/// `TableModel` assigns the numbers to columns, and `PreparedQuery` binds and checks one statement. All are immutable
+/// once the main thread has built them.
+@NullMarked
+package io.helenus.tools.command.bench.profile;
+
+import org.jspecify.annotations.NullMarked;

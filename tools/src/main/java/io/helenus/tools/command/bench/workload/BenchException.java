@@ -1,0 +1,32 @@
+package io.helenus.tools.command.bench.workload;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/// A benchmark cannot start or continue. The message is complete for the user.
+public final class BenchException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    public BenchException(String message) {
+        super(message);
+    }
+
+    public BenchException(String message, Throwable cause) {
+        super(message, cause);
+    }
+
+    /// @param action as in `read` or `write`
+    public static BenchException ofFile(String action, Path file, IOException cause) {
+        String reason =
+                switch (cause) {
+                    case NoSuchFileException _ -> "no such file or directory";
+                    case AccessDeniedException _ -> "permission denied";
+                    case CharacterCodingException _ -> "it is not UTF-8 text";
+                    default -> String.valueOf(cause.getMessage());
+                };
+        return new BenchException("cannot %s %s: %s".formatted(action, file, reason), cause);
+    }
+}

@@ -1,0 +1,18 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.shell.format.ControlCharacters;
+
+/// A bulk command failed. The message is for the user.
+final class BulkFailure extends Exception {
+    private static final long serialVersionUID = 1;
+
+    /// The message is one line: it may quote the input, whose line breaks are escaped.
+    BulkFailure(String message) {
+        super(ControlCharacters.escape(message));
+    }
+
+    /// The message may have several lines.
+    BulkFailure(String message, Throwable cause) {
+        super(message, cause);
+    }
+}

@@ -1,0 +1,64 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.tools.command.bulk.InputOptions.Usage;
+import picocli.CommandLine.Option;
+
+/// The CSV options that input and output share.
+final class CsvOptions {
+    static final String DELIMITER = "--delimiter";
+    static final String NULL = "--null";
+    static final String ESCAPE_FORMULAS = "--escape-formulas";
+
+    @Option(
+            names = DELIMITER,
+            paramLabel = "CHAR",
+            defaultValue = ",",
+            description =
+                    "The CSV delimiter; 'tab' for a tab (default: a comma for output; for input, "
+                            + "whichever of , ; tab | separates the first line).")
+    private String delimiter = ",";
+
+    @Option(
+            names = NULL,
+            paramLabel = "TEXT",
+            defaultValue = "",
+            description = "The unquoted CSV field that means null (default: an empty field).")
+    private String nullMarker = "";
+
+    @Option(
+            names = ESCAPE_FORMULAS,
+            description =
+                    "Text that a spreadsheet would evaluate (it begins with = + - @) has an apostrophe"
+                            + " before it: export adds it, write and import remove it.")
+    private boolean escapesFormulas;
+
+    boolean escapesFormulas() {
+        return escapesFormulas;
+    }
+
+    char delimiter(Usage usage) {
+        return character(DELIMITER, delimiter, usage);
+    }
+
+    String nullMarker() {
+        return nullMarker;
+    }
+
+    /// Refuses another option's character that is the delimiter.
+    void requireOther(String option, char c, Usage usage) {
+        if (c == delimiter(usage)) {
+            throw usage.wrong("%s and %s are both '%s'".formatted(DELIMITER, option, delimiter));
+        }
+    }
+
+    /// The value of an option that is one character.
+    static char character(String name, String text, Usage usage) {
+        if (text.equalsIgnoreCase("tab") || text.equals("\\t")) {
+            return '\t';
+        }
+        if (text.length() != 1 || text.charAt(0) == '\n' || text.charAt(0) == '\r') {
+            throw usage.wrong("%s is '%s', must be one character".formatted(name, text));
+        }
+        return text.charAt(0);
+    }
+}

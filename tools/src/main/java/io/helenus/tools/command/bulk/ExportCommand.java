@@ -1,0 +1,276 @@
+package io.helenus.tools.command.bulk;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.json.Json;
+import io.helenus.shell.ClientSecurity;
+import io.helenus.tools.lib.client.DriverSessions;
+import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.Retries;
+import io.helenus.tools.lib.output.ProgressReporter;
+import io.helenus.tools.lib.parquet.ParquetOutput;
+import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.Inputs;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// `helenus bulk export`.
+@Command(
+        name = "export",
+        description =
+                "Exports a Helenus or Cassandra table to CSV, JSON lines or Parquet. Run the same "
+                        + "command again to resume an interrupted export.",
+        sortOptions = false)
+final class ExportCommand extends BulkAction {
+    private static final int PORT_DEFAULT = 9042;
+    private static final int THREADS_MAX = 8;
+    private static final long SPLIT_MIN = 1 << 10;
+    private static final char QUOTE = '"';
+
+    @Option(
+            names = "--table",
+            required = true,
+            paramLabel = "KS.T",
+            converter = TableOption.Converter.class,
+            description = "The table; double-quoted names are case-sensitive, as in CQL.")
+    private TableOption table = new TableOption("", "");
+
+    @Option(
+            names = "--output",
+            required = true,
+            paramLabel = "FILE|DIR",
+            description = "The output file, or directory with --split; it must not exist.")
+    private Path output = Path.of("");
+
+    @Option(
+            names = "--split",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "Split the output into files of about this size, such as 100m, in token order"
+                            + " (default: one file).")
+    private Optional<Long> split = Optional.empty();
+
+    @Option(
+            names = "--format",
+            paramLabel = "csv|json|parquet",
+            description =
+                    "The output format (default: by the ending .json, .jsonl or .parquet, else csv).")
+    private Optional<InputOptions.Format> format = Optional.empty();
+
+    @Option(
+            names = "--columns",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "The columns to export, in order (default: all, in the order of cqlsh's COPY TO).")
+    private List<String> columns = new ArrayList<>();
+
+    @Option(
+            names = "--where",
+            paramLabel = "CONDITIONS",
+            defaultValue = "",
+            description =
+                    "A CQL filter, evaluated on the server; it cannot restrict the partition key.")
+    private String where = "";
+
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            defaultValue = "0",
+            description = "Maximum number of rows (default: all).")
+    private long limit;
+
+    @Mixin private CsvOptions csv = new CsvOptions();
+
+    @Mixin private NodeOptions node = new NodeOptions();
+
+    @Option(
+            names = "--consistency",
+            paramLabel = "LEVEL",
+            defaultValue = "LOCAL_ONE",
+            description =
+                    "Consistency level of the reads: ONE, TWO, THREE, QUORUM, ALL, LOCAL_ONE, LOCAL_QUORUM"
+                            + " or EACH_QUORUM (default: ${DEFAULT-VALUE}).")
+    private DefaultConsistencyLevel consistency = DefaultConsistencyLevel.LOCAL_ONE;
+
+    @Option(
+            names = "--request-timeout",
+            paramLabel = "SECONDS",
+            defaultValue = "120",
+            description =
+                    "Timeout for one page; the page is then retried with a smaller size (default:"
+                            + " ${DEFAULT-VALUE}).")
+    private int requestTimeout = 120;
+
+    @Option(names = "--json", description = "Print the summary as JSON.")
+    private boolean json;
+
+    @Override
+    int work() throws IOException, BulkFailure, InterruptedException {
+        if (limit < 0) {
+            throw usage("--limit is %d, must be at least 0".formatted(limit));
+        }
+        if (split.filter(bytes -> bytes < SPLIT_MIN).isPresent()) {
+            throw usage("--split is %d bytes, must be at least 1k".formatted(split.get()));
+        }
+        if (requestTimeout < 1) {
+            throw usage("--request-timeout is %d, must be at least 1".formatted(requestTimeout));
+        }
+        if (consistency == DefaultConsistencyLevel.ANY || consistency.isSerial()) {
+            throw usage(
+                    "--consistency is %s, must be a level for range reads, such as QUORUM"
+                            .formatted(consistency));
+        }
+        node.check(PORT_DEFAULT, this::usage);
+        InetSocketAddress address = node.address(PORT_DEFAULT, this::usage);
+        ClientSecurity security = node.security(address, err(), this::usage);
+        CsvDialect dialect = dialect();
+        if (format() != InputOptions.Format.CSV) {
+            Stream.of(CsvOptions.DELIMITER, CsvOptions.NULL, CsvOptions.ESCAPE_FORMULAS)
+                    .filter(this::isGiven)
+                    .findFirst()
+                    .ifPresent(option -> {
+                        throw usage(
+                                "%s applies to CSV, but the output is %s"
+                                        .formatted(option, format().title()));
+                    });
+        }
+        if (output.toString().isEmpty()) {
+            throw usage("--output is empty, must be a file or, with --split, a directory");
+        }
+        if (output.toString().equals(Inputs.STANDARD)) {
+            throw usage("--output is -, must be a file: exports do not go to standard output");
+        }
+        Duration timeout = Duration.ofSeconds(requestTimeout);
+        PageReader pages = new PageReader(consistency, new Retries(node.retries(), err()::println));
+        ExportJob job = new ExportJob(output, split.orElse(0L), pages);
+        ExportJob.Result result;
+        try (CqlSession session = DriverSessions.connect(address, security, timeout)) {
+            TableSchema schema = ExportJob.table(session, table);
+            List<ColumnSchema> chosen = chosen(schema);
+            checkInterruption();
+            try (ProgressReporter _ =
+                    new ProgressReporter(err(), isTerminal(json), job::progress)) {
+                result =
+                        job.run(
+                                session,
+                                schema,
+                                chosen,
+                                where,
+                                limit,
+                                exportFormat(dialect, chosen),
+                                Math.min(
+                                        THREADS_MAX,
+                                        2 * Runtime.getRuntime().availableProcessors()));
+            }
+        }
+        report(result);
+        return 0;
+    }
+
+    @Override
+    String afterInterruption() {
+        if (Files.exists(output)) {
+            return "the export finished: %s is complete".formatted(output);
+        }
+        return Files.exists(ExportJob.parts(output))
+                ? "what was read is kept in %s: run the same command to resume"
+                        .formatted(ExportJob.parts(output))
+                : "nothing was read";
+    }
+
+    private void report(ExportJob.Result result) {
+        if (json) {
+            out().println(
+                            Json.object()
+                                    .put("rows", result.rows())
+                                    .put("files", result.files())
+                                    .put("ranges_from_before", result.rangesKept())
+                                    .put("seconds", result.seconds())
+                                    .put("output", output.toString())
+                                    .prettyText());
+            return;
+        }
+        out().printf(Locale.ROOT, "Rows           %,d%n", result.rows());
+        if (split.isPresent()) {
+            out().printf(Locale.ROOT, "Files          %,d in %s%n", result.files(), output);
+        }
+        out().printf(
+                        Locale.ROOT,
+                        "Time           %.1f s, %,.0f rows/s%n",
+                        result.seconds(),
+                        result.rows() / Math.max(result.seconds(), 1e-9));
+    }
+
+    private CsvDialect dialect() {
+        char delimiter = csv.delimiter(this::usage);
+        if (delimiter == QUOTE) {
+            throw usage("%s is %s, must not be a quote".formatted(CsvOptions.DELIMITER, delimiter));
+        }
+        String nullMarker = csv.nullMarker();
+        if (IntStream.of(delimiter, QUOTE, '\n', '\r').anyMatch(c -> nullMarker.indexOf(c) >= 0)) {
+            throw usage(
+                    "%s is '%s', must be without delimiters, quotes and ends of lines"
+                            .formatted(CsvOptions.NULL, nullMarker));
+        }
+        return new CsvDialect(delimiter, QUOTE, QUOTE, (char) 0, nullMarker);
+    }
+
+    private ExportFormat exportFormat(CsvDialect dialect, List<ColumnSchema> chosen)
+            throws BulkFailure {
+        if (format() != InputOptions.Format.PARQUET) {
+            return new RowFormat(format(), dialect, chosen, csv.escapesFormulas());
+        }
+        Optional<String> name = ParquetOutput.unsupportedName(chosen);
+        if (name.isPresent()) {
+            throw new BulkFailure(
+                    "the name %s has a dot, which a Parquet export cannot have; leave its column out with --columns"
+                            .formatted(name.get()));
+        }
+        return new ParquetFormat(chosen);
+    }
+
+    private InputOptions.Format format() {
+        return format.orElseGet(() -> {
+            String name = output.toString().toLowerCase(Locale.ROOT);
+            if (name.endsWith(".parquet")) {
+                return InputOptions.Format.PARQUET;
+            }
+            return name.endsWith(".json") || name.endsWith(".jsonl")
+                    ? InputOptions.Format.JSON
+                    : InputOptions.Format.CSV;
+        });
+    }
+
+    private List<ColumnSchema> chosen(TableSchema schema) throws BulkFailure {
+        if (columns.isEmpty()) {
+            return RowPlan.copyOrder(schema);
+        }
+        List<ColumnSchema> chosen = new ArrayList<>();
+        for (String name : columns) {
+            ColumnSchema column = RowPlan.column(schema, name.strip());
+            if (column == null) {
+                throw new BulkFailure(
+                        "%s has no column %s; its columns are %s"
+                                .formatted(schema, name, RowPlan.names(schema)));
+            }
+            chosen.add(column);
+        }
+        return chosen;
+    }
+}

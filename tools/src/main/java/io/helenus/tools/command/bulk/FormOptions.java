@@ -1,0 +1,121 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.tools.lib.values.BlobForm;
+import io.helenus.tools.lib.values.BooleanWords;
+import io.helenus.tools.lib.values.NumberForm;
+import io.helenus.tools.lib.values.NumberForm.Evidence;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The options that set the format of values where detection from the first records fails or is wrong.
+final class FormOptions {
+    @Option(
+            names = "--decimal",
+            split = ",",
+            paramLabel = "[COLUMN=]point|comma",
+            description =
+                    "The decimal mark; the other mark may group digits (default: detected from "
+                            + "the column's first values).")
+    private List<String> decimals = new ArrayList<>();
+
+    @Option(
+            names = "--blob",
+            split = ",",
+            paramLabel = "[COLUMN=]hex|base64",
+            description =
+                    "The encoding of blobs (default: detected from the column's first values).")
+    private List<String> blobs = new ArrayList<>();
+
+    @Option(
+            names = "--boolean",
+            paramLabel = "TRUE:FALSE",
+            description =
+                    "The words for true and false, as in ja:nein (default: true, t, yes, y, on, 1,"
+                            + " and their opposites).")
+    private Optional<String> booleans = Optional.empty();
+
+    void check(InputOptions.Usage usage) {
+        requireOneOf("--decimal", decimals, List.of("point", "comma"), usage);
+        requireOneOf("--blob", blobs, List.of("hex", "base64"), usage);
+        BooleanWords _ = booleans(usage);
+    }
+
+    private static void requireOneOf(
+            String option, List<String> given, List<String> values, InputOptions.Usage usage) {
+        for (String choice : given) {
+            if (!values.contains(value(choice))) {
+                throw usage.wrong(
+                        "%s is '%s', must be %s, perhaps after a column and ="
+                                .formatted(option, choice, String.join(" or ", values)));
+            }
+        }
+    }
+
+    private static String value(String choice) {
+        return choice.substring(choice.lastIndexOf('=') + 1).toLowerCase(Locale.ROOT);
+    }
+
+    /// @throws BulkFailure if an option names a column that is not read
+    void requireColumns(RowPlan plan) throws BulkFailure {
+        List<String> all = new ArrayList<>(decimals);
+        all.addAll(blobs);
+        for (String choice : all) {
+            int end = choice.lastIndexOf('=');
+            if (end >= 0 && plan.index(choice.substring(0, end)) < 0) {
+                throw new BulkFailure(
+                        "%s: the input has no column %s of %s"
+                                .formatted(choice, choice.substring(0, end), plan.table()));
+            }
+        }
+    }
+
+    BooleanWords booleans(InputOptions.Usage usage) {
+        if (booleans.isEmpty()) {
+            return BooleanWords.USUAL;
+        }
+        String[] words = booleans.get().split(":", -1);
+        if (words.length != 2 || words[0].isBlank() || words[1].isBlank()) {
+            throw usage.wrong(
+                    "--boolean is '%s', must be two words with : between them"
+                            .formatted(booleans.get()));
+        }
+        return BooleanWords.of(words[0], words[1]);
+    }
+
+    /// Null if nothing is said of the column.
+    @Nullable NumberForm numbers(ColumnSchema column) {
+        String chosen = choice(decimals, column);
+        return chosen == null
+                ? null
+                : new NumberForm(chosen.equals("comma") ? ',' : '.', Evidence.CHOSEN);
+    }
+
+    /// Null if nothing is said of the column.
+    @Nullable BlobForm blobs(ColumnSchema column) {
+        String chosen = choice(blobs, column);
+        if (chosen == null) {
+            return null;
+        }
+        return chosen.equals("hex") ? BlobForm.HEX_CHOSEN : BlobForm.BASE64;
+    }
+
+    /// What is said of a column goes before what is said of all.
+    private static @Nullable String choice(List<String> choices, ColumnSchema column) {
+        String ofAll = null;
+        for (String choice : choices) {
+            int end = choice.lastIndexOf('=');
+            if (end < 0) {
+                ofAll = value(choice);
+            } else if (column.name().equals(choice.substring(0, end))
+                    || column.name().equals(TableOption.stored(choice.substring(0, end)))) {
+                return value(choice);
+            }
+        }
+        return ofAll;
+    }
+}

@@ -1,0 +1,84 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.tools.lib.records.RawRow;
+import io.helenus.tools.lib.values.BlobForm;
+import io.helenus.tools.lib.values.BooleanWords;
+import io.helenus.tools.lib.values.ColumnForms;
+import io.helenus.tools.lib.values.FormSample;
+import io.helenus.tools.lib.values.NumberForm;
+import io.helenus.tools.lib.values.NumberForm.Evidence;
+import io.helenus.tools.lib.values.TimeFormats;
+import io.helenus.tools.lib.values.ValueReader;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+
+/// The value format of each input column, from the options or else detected from the first records. It is determined
+/// once, before the conversion starts. Immutable.
+///
+/// @param columns one for each column of the plan
+/// @param inComma the names of the columns whose numbers have a decimal comma
+/// @param inBase64 the names of the columns whose blobs are in Base64
+record InputForms(List<ColumnForms> columns, List<String> inComma, List<String> inBase64) {
+    static InputForms of(
+            List<RawRow> head, RowPlan plan, FormOptions options, RowMapper.Options mapping) {
+        List<FormSample> samples = new ArrayList<>();
+        List<ColumnForms> unknown = new ArrayList<>();
+        for (ColumnSchema _ : plan.columns()) {
+            samples.add(new FormSample());
+            unknown.add(new ColumnForms(new NumberForm('.', Evidence.NONE), BlobForm.UNKNOWN));
+        }
+        RowMapper mapper =
+                new RowMapper(
+                        plan,
+                        mapping,
+                        new ValueReader(TimeFormats.CQL, BooleanWords.USUAL),
+                        unknown,
+                        new HashSet<>());
+        head.forEach(record -> mapper.sample(record, samples));
+        List<ColumnForms> forms = new ArrayList<>();
+        List<String> inComma = new ArrayList<>();
+        List<String> inBase64 = new ArrayList<>();
+        for (int i = 0; i < samples.size(); i++) {
+            ColumnSchema column = plan.columns().get(i);
+            NumberForm numbers = options.numbers(column);
+            BlobForm blobs = options.blobs(column);
+            if (numbers == null) {
+                NumberForm shown = samples.get(i).numbers();
+                numbers = shown == null ? ofOthers(samples) : shown;
+                if (numbers.hasComma() && samples.get(i).hasNumbers()) {
+                    inComma.add(column.name());
+                }
+            }
+            if (blobs == null) {
+                blobs = samples.get(i).blobForm();
+                if (blobs == BlobForm.BASE64) {
+                    inBase64.add(column.name());
+                }
+            }
+            forms.add(new ColumnForms(numbers, blobs));
+        }
+        return new InputForms(List.copyOf(forms), List.copyOf(inComma), List.copyOf(inBase64));
+    }
+
+    /// For a column whose numbers do not show it. The others say it if they agree and group digits, as then
+    /// `1,234` is written in one way only. Otherwise they can but raise a doubt.
+    private static NumberForm ofOthers(List<FormSample> samples) {
+        boolean anyPoint = false;
+        boolean anyComma = false;
+        boolean hasGroups = false;
+        for (FormSample sample : samples) {
+            NumberForm shown = sample.numbers();
+            if (shown != null) {
+                anyComma |= shown.hasComma();
+                anyPoint |= !shown.hasComma();
+                hasGroups |= sample.hasGroups();
+            }
+        }
+        if (hasGroups && anyPoint != anyComma) {
+            return new NumberForm(anyComma ? ',' : '.', Evidence.SEEN);
+        }
+        return new NumberForm('.', anyComma ? Evidence.DOUBTFUL : Evidence.NONE);
+    }
+}

@@ -1,0 +1,507 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.lib.parquet.ParquetRows;
+import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.records.CsvRows;
+import io.helenus.tools.lib.records.Inputs;
+import io.helenus.tools.lib.records.JsonRows;
+import io.helenus.tools.lib.records.LocatedRows;
+import io.helenus.tools.lib.records.Rows;
+import io.helenus.tools.lib.records.UnreadableException;
+import io.helenus.tools.lib.values.EpochUnit;
+import io.helenus.tools.lib.values.TimeFormats;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.IllegalCharsetNameException;
+import java.nio.charset.UnsupportedCharsetException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/// The options that select the input files and their format.
+final class InputOptions {
+    private static final long FIELD_CHARS_DEFAULT = 4 << 20;
+
+    private static final List<String> OF_CSV =
+            List.of(
+                    CsvOptions.DELIMITER,
+                    "--quote",
+                    "--escape",
+                    "--escape-in-quotes",
+                    "--max-field",
+                    "--header",
+                    CsvOptions.NULL,
+                    CsvOptions.ESCAPE_FORMULAS);
+
+    private static final List<String> SPARK_MARKERS =
+            List.of("_SUCCESS", "_metadata", "_common_metadata");
+
+    enum Format {
+        CSV,
+        JSON,
+        PARQUET;
+
+        String title() {
+            return this == PARQUET ? "Parquet" : name();
+        }
+    }
+
+    enum Nulls {
+        UNSET,
+        DELETE
+    }
+
+    @Mixin private FormOptions forms = new FormOptions();
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command = CommandSpec.create();
+
+    @Option(
+            names = "--input",
+            required = true,
+            arity = "1..*",
+            paramLabel = "FILE",
+            description =
+                    "Input files, read in order; '-' is standard input, and a directory means all"
+                            + " files in it. Gzip and Zstandard are detected from the content.")
+    private List<String> inputs = new ArrayList<>();
+
+    private List<String> files = List.of(); // those of the inputs, once they were checked
+
+    @Option(
+            names = "--format",
+            paramLabel = "csv|json|parquet",
+            description =
+                    "The input format: CSV, JSON objects (one per line or in an array) or Parquet "
+                            + "(default: from the first file, else csv).")
+    private Optional<Format> format = Optional.empty();
+
+    @Mixin private CsvOptions csv = new CsvOptions();
+
+    private Optional<CsvDialect> found = Optional.empty(); // once the first file was seen
+
+    @Option(
+            names = "--quote",
+            paramLabel = "CHAR",
+            defaultValue = "\"",
+            description = "The CSV quote character (default: \").")
+    private String quote = "\"";
+
+    @Option(
+            names = "--escape",
+            paramLabel = "CHAR",
+            description =
+                    "The CSV escape character (default: quotes are doubled, unless a backslash precedes them).")
+    private Optional<String> escape = Optional.empty();
+
+    @Option(
+            names = "--escape-in-quotes",
+            paramLabel = "CHAR",
+            description = "Like --escape, but only inside quoted fields, as in DSBulk files.")
+    private Optional<String> escapeInQuotes = Optional.empty();
+
+    @Option(
+            names = "--max-field",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "Maximum characters in a quoted CSV field. Beyond it the closing quote is "
+                            + "assumed missing: the line is rejected and reading resumes at the next "
+                            + "(default: 4m, or less with a small --memory).")
+    private Optional<Long> maxField = Optional.empty();
+
+    @Option(
+            names = "--comment",
+            paramLabel = "CHAR",
+            description = "Skip lines that start with this character (default: none).")
+    private Optional<String> comment = Optional.empty();
+
+    @Option(
+            names = "--header",
+            negatable = true,
+            description =
+                    "Whether each CSV file starts with a header line (default: true unless --columns is given).")
+    private Optional<Boolean> header = Optional.empty();
+
+    @Option(
+            names = "--columns",
+            paramLabel = "NAME[,NAME...]",
+            parameterConsumer = ColumnNames.class,
+            description =
+                    "For CSV, the column of each field in order, with '-' to skip a field; for "
+                            + "JSON and Parquet, the columns to load.")
+    private List<String> columns = new ArrayList<>();
+
+    @Option(
+            names = "--nulls",
+            paramLabel = "unset|delete",
+            defaultValue = "unset",
+            description =
+                    "Whether a null leaves the column unset or deletes its value (default: unset).")
+    private Nulls nulls = Nulls.UNSET;
+
+    @Option(
+            names = "--charset",
+            paramLabel = "NAME",
+            defaultValue = "UTF-8",
+            description =
+                    "The encoding of files without a byte order mark (default: ${DEFAULT-VALUE}).")
+    private String charset = "UTF-8";
+
+    @Option(
+            names = "--timestamp-format",
+            paramLabel = "PATTERN",
+            description = "The timestamp pattern, such as dd.MM.yyyy HH:mm (default: CQL syntax).")
+    private Optional<String> timestampFormat = Optional.empty();
+
+    @Option(
+            names = "--date-format",
+            paramLabel = "PATTERN",
+            description = "The pattern of the values (default: CQL syntax).")
+    private Optional<String> dateFormat = Optional.empty();
+
+    @Option(
+            names = "--time-format",
+            paramLabel = "PATTERN",
+            description = "The pattern of the values (default: CQL syntax).")
+    private Optional<String> timeFormat = Optional.empty();
+
+    @Option(
+            names = "--time-zone",
+            paramLabel = "ZONE",
+            defaultValue = "UTC",
+            description =
+                    "The zone of timestamps without a zone or offset (default: ${DEFAULT-VALUE}).")
+    private String timeZone = "UTC";
+
+    @Option(
+            names = "--epoch-unit",
+            paramLabel = "s|ms|us|ns",
+            description =
+                    "The unit of timestamps that are numbers since 1970 (default: ms; numbers that"
+                            + " look like another unit or like a date are rejected).")
+    private Optional<EpochUnit> epochUnit = Optional.empty();
+
+    /// Files by name; checked before.
+    List<String> inputs() {
+        return files;
+    }
+
+    List<String> columns() {
+        return List.copyOf(columns);
+    }
+
+    FormOptions forms() {
+        return forms;
+    }
+
+    /// Looks at the head of the first file for what no option says.
+    private Reader withFoundDialect(Reader reader, TableSchema table, Usage usage)
+            throws IOException {
+        if (format() != Format.CSV) {
+            return reader;
+        }
+        boolean hasNames = columns.isEmpty() && hasHeader();
+        DialectGuess guess =
+                new DialectGuess(
+                        hasNames ? table.columns().stream().map(ColumnSchema::name).toList() : null,
+                        columns.isEmpty() ? table.columns().size() : columns.size());
+        DialectGuess.Peeked peeked = new DialectGuess.Peeked(reader);
+        String head = peeked.head();
+        CsvDialect dialect = givenDialect(usage);
+        if (!isGiven(CsvOptions.DELIMITER)) {
+            dialect = guess.withDelimiter(head, dialect);
+        }
+        if (!isGiven("--escape") && !isGiven("--escape-in-quotes")) {
+            dialect = DialectGuess.withEscape(head, dialect);
+        }
+        found = Optional.of(dialect);
+        return peeked;
+    }
+
+    /// Whether the first file showed another delimiter than the usual one.
+    boolean hasFoundDelimiter(Usage usage) {
+        return dialect(usage).delimiter() != givenDialect(usage).delimiter();
+    }
+
+    /// Whether the first file showed backslashes before quotes.
+    boolean hasFoundEscape(Usage usage) {
+        return dialect(usage).escape() != givenDialect(usage).escape();
+    }
+
+    RowMapper.Options mapping(Usage usage) {
+        return new RowMapper.Options(
+                dialect(usage).nullMarker(),
+                nulls == Nulls.DELETE,
+                csv.escapesFormulas(),
+                header.isEmpty() && !hasHeader());
+    }
+
+    Format format() {
+        return format.orElseGet(() -> {
+            String name = files.getFirst().toLowerCase(Locale.ROOT);
+            String plain = name.replaceFirst("\\.(gz|gzip|zst|zstd)$", "");
+            boolean isJson =
+                    plain.endsWith(".json")
+                            || plain.endsWith(".jsonl")
+                            || plain.endsWith(".ndjson");
+            return isJson ? Format.JSON : Format.CSV;
+        });
+    }
+
+    boolean hasHeader() {
+        return format() == Format.CSV && header.orElse(columns.isEmpty());
+    }
+
+    /// Says what is wrong with the options, for a command line; called first.
+    ///
+    /// @throws ParameterException if something is
+    void check(Usage usage) throws IOException {
+        CsvDialect dialect = dialect(usage);
+        Charset _ = charset(usage);
+        TimeFormats _ = times(usage);
+        forms.check(usage);
+        if (epochUnit.isPresent() && timestampFormat.isPresent()) {
+            throw usage.wrong("--epoch-unit and --timestamp-format exclude each other");
+        }
+        files = expand(usage);
+        String first = files.getFirst();
+        if (format.isEmpty()
+                && (first.toLowerCase(Locale.ROOT).endsWith(".parquet")
+                        || ParquetRows.isParquet(Path.of(first)))) {
+            format = Optional.of(Format.PARQUET);
+        }
+        if (format() == Format.PARQUET) {
+            checkParquet(usage);
+        }
+        if (format() != Format.CSV) {
+            OF_CSV.stream()
+                    .filter(this::isGiven)
+                    .findFirst()
+                    .ifPresent(option -> {
+                        throw usage.wrong(
+                                "%s applies to CSV, but the input is %s"
+                                        .formatted(option, format().title()));
+                    });
+        }
+        csv.requireOther("--quote", dialect.quote(), usage);
+        csv.requireOther("--escape", dialect.escape(), usage);
+        csv.requireOther("--comment", dialect.comment(), usage);
+        if (dialect.comment() == dialect.quote()) {
+            throw usage.wrong("--comment and --quote are both '%s'".formatted(quote));
+        }
+        if (inputs.stream().filter(Inputs.STANDARD::equals).count() > 1) {
+            throw usage.wrong("standard input can be read only once");
+        }
+    }
+
+    private void checkParquet(Usage usage) {
+        if (files.contains(Inputs.STANDARD)) {
+            throw usage.wrong(
+                    "Parquet cannot be read from standard input: its index is at the end of the file");
+        }
+        for (String option : List.of("--charset", "--comment")) {
+            if (isGiven(option)) {
+                throw usage.wrong("%s applies to text, but the input is Parquet".formatted(option));
+            }
+        }
+    }
+
+    private boolean isGiven(String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    private List<String> expand(Usage usage) throws IOException {
+        List<String> expanded = new ArrayList<>();
+        for (String input : inputs) {
+            Path path = path(input, usage);
+            if (input.equals(Inputs.STANDARD)) {
+                expanded.add(input);
+            } else if (!Files.isReadable(path)) {
+                throw usage.wrong(
+                        "--input %s: %s"
+                                .formatted(
+                                        input,
+                                        Files.exists(path)
+                                                ? "it cannot be read: permission denied"
+                                                : "there is no such file"));
+            } else if (Files.isDirectory(path)) {
+                expanded.addAll(filesIn(path, usage));
+            } else {
+                expanded.add(input);
+            }
+        }
+        return List.copyOf(expanded);
+    }
+
+    private static Path path(String input, Usage usage) {
+        try {
+            return Path.of(input);
+        } catch (InvalidPathException e) {
+            throw usage.wrong("--input %s: %s".formatted(input, e.getReason()));
+        }
+    }
+
+    private static List<String> filesIn(Path directory, Usage usage) throws IOException {
+        try (Stream<Path> all = Files.list(directory)) {
+            List<String> found =
+                    all.filter(path -> Files.isRegularFile(path) && !isHidden(path))
+                            .sorted()
+                            .map(Path::toString)
+                            .toList();
+            if (found.isEmpty()) {
+                throw usage.wrong("--input %s: there are no files in it".formatted(directory));
+            }
+            return found;
+        }
+    }
+
+    private static boolean isHidden(Path path) {
+        String name = String.valueOf(path.getFileName());
+        return name.startsWith(".") || SPARK_MARKERS.contains(name);
+    }
+
+    /// What the options say, and once the first file was opened, what it shows beyond that.
+    CsvDialect dialect(Usage usage) {
+        return found.orElseGet(() -> givenDialect(usage));
+    }
+
+    private CsvDialect givenDialect(Usage usage) {
+        char quoteChar = CsvOptions.character("--quote", quote, usage);
+        if (escape.isPresent() && escapeInQuotes.isPresent()) {
+            throw usage.wrong("--escape and --escape-in-quotes exclude each other");
+        }
+        CsvDialect given =
+                new CsvDialect(
+                        csv.delimiter(usage),
+                        quoteChar,
+                        escape.map(text -> CsvOptions.character("--escape", text, usage))
+                                .orElse(quoteChar),
+                        comment.map(text -> CsvOptions.character("--comment", text, usage))
+                                .orElse((char) 0),
+                        csv.nullMarker());
+        return escapeInQuotes
+                .map(text -> CsvOptions.character("--escape-in-quotes", text, usage))
+                .map(given::withEscapeInQuotes)
+                .orElse(given);
+    }
+
+    Charset charset(Usage usage) {
+        try {
+            return Charset.forName(charset);
+        } catch (IllegalCharsetNameException | UnsupportedCharsetException e) {
+            throw usage.wrong("--charset %s is unknown".formatted(charset));
+        }
+    }
+
+    TimeFormats times(Usage usage) {
+        try {
+            return new TimeFormats(
+                    pattern("--timestamp-format", timestampFormat, usage),
+                    pattern("--date-format", dateFormat, usage),
+                    pattern("--time-format", timeFormat, usage),
+                    ZoneId.of(timeZone),
+                    epochUnit.orElse(null));
+        } catch (DateTimeException e) {
+            throw usage.wrong("--time-zone %s is unknown".formatted(timeZone));
+        }
+    }
+
+    private static @Nullable DateTimeFormatter pattern(
+            String name, Optional<String> pattern, Usage usage) {
+        if (pattern.filter(String::isBlank).isPresent()) {
+            throw usage.wrong("%s is empty".formatted(name));
+        }
+        try {
+            return pattern.map(TimeFormats::of).orElse(null);
+        } catch (IllegalArgumentException e) {
+            throw usage.wrong("%s: %s".formatted(name, e.getMessage()));
+        }
+    }
+
+    /// 0 if progress cannot be measured in bytes.
+    long totalBytes() throws IOException {
+        long total = 0;
+        for (String input : files) {
+            if (input.equals(Inputs.STANDARD) || format() == Format.PARQUET) {
+                return 0;
+            }
+            total += Files.size(Path.of(input));
+        }
+        return total;
+    }
+
+    /// @param recordCharsMax the most characters of a record
+    /// @throws ParameterException if a field may be longer than that
+    int fieldCharsMax(int recordCharsMax, Usage usage) {
+        long most = recordCharsMax / 2; // so that a missing quote is found out first
+        long chars = maxField.orElse(Math.min(FIELD_CHARS_DEFAULT, most));
+        if (chars < 1 || chars > most) {
+            throw usage.wrong(
+                    "--max-field is %s, must be from 1 to %s, unless --memory is larger"
+                            .formatted(chars, most));
+        }
+        return (int) chars;
+    }
+
+    /// @param table if it is the first file, whose dialect may have to be found out; else null
+    Rows open(
+            String input,
+            Inputs opener,
+            InputStream standardInput,
+            int recordCharsMax,
+            @Nullable TableSchema table,
+            Usage usage)
+            throws IOException {
+        String name = input.equals(Inputs.STANDARD) ? "stdin" : input;
+        Reader reader = null;
+        Rows rows = null;
+        try {
+            reader = opener.open(input, standardInput);
+            if (table != null) {
+                reader = withFoundDialect(reader, table, usage);
+            }
+            CsvDialect dialect = dialect(usage);
+            rows =
+                    format() == Format.CSV
+                            ? new CsvRows(
+                                    name,
+                                    reader,
+                                    dialect,
+                                    fieldCharsMax(recordCharsMax, usage),
+                                    recordCharsMax)
+                            : new JsonRows(name, reader, dialect.comment(), recordCharsMax);
+            return new LocatedRows(name, rows);
+        } catch (UnreadableException e) {
+            throw new IOException("%s: cannot be read: %s".formatted(name, e.getMessage()), e);
+        } finally {
+            if (rows == null && reader != null) {
+                reader.close();
+            }
+        }
+    }
+
+    /// Makes the exception for a wrong command line.
+    @FunctionalInterface
+    interface Usage {
+        ParameterException wrong(String message);
+    }
+}

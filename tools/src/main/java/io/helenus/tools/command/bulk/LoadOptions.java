@@ -1,0 +1,90 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.tools.lib.load.LoadSettings;
+import io.helenus.tools.lib.load.NodeConnector;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/// The options that say which cluster SSTables go to, and how.
+final class LoadOptions {
+    private static final int PORT_DEFAULT = 7000;
+
+    @Mixin private NodeOptions node = new NodeOptions();
+
+    @Option(
+            names = "--ignore",
+            split = ",",
+            paramLabel = "ADDRESS[:PORT]",
+            description =
+                    "Load without this node, for example because it is down; may be repeated. Repair"
+                            + " the node afterwards.")
+    private List<String> ignored = new ArrayList<>();
+
+    @Option(
+            names = "--work",
+            paramLabel = "DIR",
+            description =
+                    "Directory for temporary SSTables (default: the system's temporary directory).")
+    private Optional<Path> work = Optional.empty();
+
+    @Option(
+            names = "--rate",
+            paramLabel = "SIZE",
+            converter = ByteSize.class,
+            description =
+                    "Bytes per second to all replicas together, as in 50m (default: no limit).")
+    private Optional<Long> rate = Optional.empty();
+
+    void check(InputOptions.Usage usage) {
+        node.check(PORT_DEFAULT, usage);
+        var _ = ignored(usage);
+        if (rate.filter(bytes -> bytes < 1).isPresent()) {
+            throw usage.wrong("--rate is 0, must be at least 1");
+        }
+    }
+
+    private List<InetSocketAddress> ignored(InputOptions.Usage usage) {
+        return ignored.stream()
+                .map(text -> NodeOptions.address("--ignore", text.strip(), 0, usage))
+                .toList();
+    }
+
+    Optional<Path> work() {
+        return work;
+    }
+
+    /// Creates the work directory if it is missing.
+    LoadSettings settings(
+            TableOption table, StorageFiles files, PrintWriter err, InputOptions.Usage usage)
+            throws IOException {
+        InetSocketAddress contact = node.address(PORT_DEFAULT, usage);
+        return new LoadSettings(
+                contact,
+                new NodeConnector(node.security(contact, err, usage)),
+                table.keyspace(),
+                table.name(),
+                ignored(usage),
+                node.retries(),
+                rate.orElse(0L),
+                work.isPresent()
+                        ? Files.createDirectories(work.get())
+                        : Path.of(System.getProperty("java.io.tmpdir")),
+                files,
+                err);
+    }
+
+    /// The options that make another command reach the same nodes.
+    String arguments() {
+        return node.arguments()
+                + (ignored.isEmpty() ? "" : " --ignore " + String.join(",", ignored));
+    }
+}

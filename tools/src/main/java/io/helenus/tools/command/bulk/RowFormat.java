@@ -1,0 +1,181 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.records.CsvDialect;
+import io.helenus.tools.lib.values.FormulaEscaping;
+import io.helenus.tools.lib.values.LiteralStyle;
+import io.helenus.tools.lib.values.ValueReader;
+import io.helenus.tools.lib.values.ValueWriter;
+import java.io.DataOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Writes rows as CSV or JSON lines that `write` reads back without loss. Immutable.
+final class RowFormat implements ExportFormat {
+    private static final int ROW_CHARS = 256;
+
+    private final InputOptions.Format format;
+    private final CsvDialect dialect;
+    private final List<ColumnSchema> columns;
+    private final ValueWriter values;
+    private final boolean escapesFormulas;
+
+    RowFormat(
+            InputOptions.Format format,
+            CsvDialect dialect,
+            List<ColumnSchema> columns,
+            boolean escapesFormulas) {
+        this.escapesFormulas = escapesFormulas;
+        this.format = format;
+        this.dialect = dialect;
+        this.columns = List.copyOf(columns);
+        values =
+                new ValueWriter(
+                        format == InputOptions.Format.JSON ? LiteralStyle.JSON : LiteralStyle.CQL);
+    }
+
+    /// The line before the rows; empty for JSON.
+    private String header() {
+        if (format == InputOptions.Format.JSON) {
+            return "";
+        }
+        StringBuilder out = new StringBuilder();
+        for (int i = 0; i < columns.size(); i++) {
+            out.append(i == 0 ? "" : String.valueOf(dialect.delimiter()));
+            int start = out.length();
+            out.append(columns.get(i).name());
+            endField(start, true, out);
+        }
+        return out.append('\n').toString();
+    }
+
+    @Override
+    public String description() {
+        return format == InputOptions.Format.JSON
+                ? ""
+                : header() + dialect.nullMarker() + (escapesFormulas ? "\nformulas escaped" : "");
+    }
+
+    @Override
+    public int write(List<byte @Nullable []> row, DataOutputStream part)
+            throws IOException, BulkFailure {
+        StringBuilder text = new StringBuilder(ROW_CHARS);
+        write(row, text);
+        byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
+        part.write(bytes);
+        return bytes.length;
+    }
+
+    @Override
+    public void join(List<Path> parts, Path file) throws IOException {
+        try (FileOutputStream out = new FileOutputStream(file.toFile())) {
+            out.write(header().getBytes(StandardCharsets.UTF_8));
+            for (Path part : parts) {
+                long _ = Files.copy(part, out);
+            }
+            out.getFD().sync();
+        }
+    }
+
+    @Override
+    public int split(List<Path> parts, Path directory, String name, long fileBytes)
+            throws IOException {
+        boolean isJson = format == InputOptions.Format.JSON;
+        byte[] header = header().getBytes(StandardCharsets.UTF_8);
+        try (SplitFiles out =
+                new SplitFiles(
+                        directory,
+                        name,
+                        isJson ? ".json" : ".csv",
+                        header,
+                        isJson ? 0 : dialect.quote(),
+                        fileBytes)) {
+            for (Path part : parts) {
+                try (InputStream in = Files.newInputStream(part)) {
+                    out.append(in);
+                }
+            }
+            return out.finish();
+        }
+    }
+
+    /// @throws BulkFailure if a value would be taken for null
+    private void write(List<byte @Nullable []> row, StringBuilder out) throws BulkFailure {
+        if (format == InputOptions.Format.JSON) {
+            json(row, out);
+            return;
+        }
+        for (int i = 0; i < columns.size(); i++) {
+            out.append(i == 0 ? "" : String.valueOf(dialect.delimiter()));
+            ColumnSchema column = columns.get(i);
+            byte[] value = row.get(i);
+            if (value == null) {
+                out.append(dialect.nullMarker());
+                continue;
+            }
+            boolean isText = ValueReader.isText(column.type());
+            int start = out.length();
+            values.field(column.type(), value, 0, value.length, out);
+            if (!isText && isNullMarker(start, out)) {
+                throw new BulkFailure(
+                        "column %s has the value %s, which is also the null marker (--null)"
+                                .formatted(column.name(), dialect.nullMarker()));
+            }
+            endField(start, isText, out);
+        }
+        out.append('\n');
+    }
+
+    private void json(List<byte @Nullable []> row, StringBuilder out) {
+        out.append('{');
+        for (int i = 0; i < columns.size(); i++) {
+            out.append(i == 0 ? "" : ", ");
+            Json.quote(out, columns.get(i).name());
+            out.append(": ");
+            byte[] value = row.get(i);
+            if (value == null) {
+                out.append("null");
+            } else {
+                values.literal(columns.get(i).type(), value, 0, value.length, out);
+            }
+        }
+        out.append("}\n");
+    }
+
+    private boolean isNullMarker(int start, StringBuilder out) {
+        String marker = dialect.nullMarker();
+        return out.length() - start == marker.length() && out.indexOf(marker, start) == start;
+    }
+
+    /// Quotes the field that begins at an index, if it needs quotes.
+    private void endField(int start, boolean isText, StringBuilder out) {
+        if (escapesFormulas && isText) {
+            FormulaEscaping.escape(out, start);
+        }
+        boolean isQuoted = isText && (out.length() == start || isNullMarker(start, out));
+        for (int i = start; i < out.length() && !isQuoted; i++) {
+            char c = out.charAt(i);
+            isQuoted =
+                    c == dialect.delimiter()
+                            || c == dialect.quote()
+                            || c == '\n'
+                            || c == '\r'
+                            || i == start && (c == '#' || c == '\uFEFF')
+                            || escapesFormulas && FormulaEscaping.isSeparator(c);
+        }
+        if (!isQuoted) {
+            return;
+        }
+        String text = out.substring(start);
+        out.setLength(start);
+        String quote = String.valueOf(dialect.quote());
+        out.append(quote).append(text.replace(quote, quote + quote)).append(quote);
+    }
+}

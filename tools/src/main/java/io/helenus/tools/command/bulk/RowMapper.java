@@ -1,0 +1,230 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.types.CqlType;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.tools.lib.records.RawRow;
+import io.helenus.tools.lib.values.BadRowException;
+import io.helenus.tools.lib.values.ColumnForms;
+import io.helenus.tools.lib.values.FormSample;
+import io.helenus.tools.lib.values.FormulaEscaping;
+import io.helenus.tools.lib.values.ValueReader;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Converts a record to the bound values of a statement. Reused; one thread.
+final class RowMapper implements ValueReader.Fields {
+    private static final int MISSING = Integer.MIN_VALUE;
+    private static final int PASSED_OVER_MAX = 100; // names that are remembered
+
+    /// As [RowPlan] has them.
+    static final int ROW_STATEMENT = 0;
+
+    static final int STATIC_STATEMENT = 1;
+
+    private final RowPlan plan;
+    private final boolean mayBeStatic;
+    private final Options options;
+    private final ValueReader reader;
+    private final BoundValues values = new BoundValues();
+    private final ByteWriter bytes = new ByteWriter(1024);
+    private final int[] offsets;
+    private final int[] lengths;
+    private int begun; // of the value that is being read
+    private int statement;
+
+    private final List<ColumnForms> forms;
+    private final Set<String> passedOver;
+    private @Nullable List<FormSample> samples;
+
+    /// How fields are interpreted.
+    ///
+    /// @param rejectsHeader whether a first line of column names is an error: it is if no option says
+    ///     whether there is a header, and none is expected
+    record Options(
+            String nullMarker,
+            boolean deletesNulls,
+            boolean unescapesFormulas,
+            boolean rejectsHeader) {}
+
+    /// @param forms of the columns of the plan
+    /// @param passedOver takes the names of members of JSON that are no columns; any thread
+    RowMapper(
+            RowPlan plan,
+            Options options,
+            ValueReader reader,
+            List<ColumnForms> forms,
+            Set<String> passedOver) {
+        this.plan = plan;
+        mayBeStatic = plan.hasStaticStatement();
+        this.options = options;
+        this.reader = reader;
+        this.forms = List.copyOf(forms);
+        this.passedOver = passedOver;
+        offsets = new int[plan.columns().size()];
+        lengths = new int[plan.columns().size()];
+    }
+
+    /// Adds the values of a record to samples, one for each column of the plan.
+    void sample(RawRow record, List<FormSample> into) {
+        samples = into;
+        try {
+            BoundValues _ = map(record);
+        } catch (BadRowException _) {
+            // of no matter here: the record is read again
+        }
+        samples = null;
+    }
+
+    private void expectColumn(int index) {
+        List<FormSample> into = samples;
+        if (into != null) {
+            reader.sampleInto(into.get(index));
+        }
+        reader.expect(forms.get(index));
+    }
+
+    /// The values of a record, good until the next call.
+    BoundValues map(RawRow record) throws BadRowException {
+        String problem = record.problem();
+        if (problem != null) {
+            throw new BadRowException(problem);
+        }
+        bytes.clear();
+        Arrays.fill(lengths, MISSING);
+        if (plan.fieldCount() > 0) {
+            mapFields(record);
+        } else {
+            reader.readObject(record.text(), bytes, this);
+        }
+        boolean isStatic = mayBeStatic && isStatic();
+        statement = isStatic ? STATIC_STATEMENT : ROW_STATEMENT;
+        values.reset(bytes.array());
+        for (int i = 0; i < lengths.length; i++) {
+            if (!isStatic || RowPlan.isOfPartition(plan.columns().get(i))) {
+                values.add(offsets[i], length(i));
+            }
+        }
+        return values;
+    }
+
+    /// Which statement the values are of that [#map] returned last.
+    int statement() {
+        return statement;
+    }
+
+    /// Whether only partition key and static columns are there.
+    private boolean isStatic() {
+        boolean anyStatic = false;
+        for (int i = 0; i < lengths.length; i++) {
+            if (lengths[i] < 0) {
+                continue;
+            }
+            ColumnSchema column = plan.columns().get(i);
+            if (!RowPlan.isOfPartition(column)) {
+                return false;
+            }
+            anyStatic |= column.isStatic();
+        }
+        return anyStatic;
+    }
+
+    private int length(int index) throws BadRowException {
+        int length = lengths[index];
+        if (length >= 0) {
+            return length;
+        }
+        ColumnSchema column = plan.columns().get(index);
+        if (column.isPrimaryKey()) {
+            throw new BadRowException(
+                    "column %s is part of the primary key and %s"
+                            .formatted(column.name(), length == MISSING ? "missing" : "null"));
+        }
+        return length != MISSING && options.deletesNulls() ? BoundValues.NULL : BoundValues.UNSET;
+    }
+
+    private void mapFields(RawRow record) throws BadRowException {
+        if (record.fieldCount() != plan.fieldCount()) {
+            throw new BadRowException(
+                    "it has %d fields instead of %d"
+                            .formatted(record.fieldCount(), plan.fieldCount()));
+        }
+        if (options.rejectsHeader() && record.line() == 1 && isHeader(record)) {
+            throw new BadRowException(
+                    "it has the names of the columns: --header skips it, --no-header reads it as a row");
+        }
+        for (int i = 0; i < record.fieldCount(); i++) {
+            int index = plan.columnOf(i);
+            String field = record.field(i);
+            if (index < 0) {
+                continue;
+            }
+            ColumnSchema column = plan.columns().get(index);
+            offsets[index] = bytes.length();
+            if (isNull(field, column.type(), record.isQuoted(i))) {
+                lengths[index] = BoundValues.NULL;
+                continue;
+            }
+            try {
+                expectColumn(index);
+                boolean isEscaped =
+                        options.unescapesFormulas() && ValueReader.isText(column.type());
+                reader.read(
+                        column.type(), isEscaped ? FormulaEscaping.unescape(field) : field, bytes);
+            } catch (BadRowException e) {
+                if (samples == null) {
+                    throw e.inColumn(column.name());
+                } // the columns after it are sampled, too
+            }
+            lengths[index] = bytes.length() - offsets[index];
+        }
+    }
+
+    private boolean isHeader(RawRow record) {
+        for (int i = 0; i < record.fieldCount(); i++) {
+            int index = plan.columnOf(i);
+            if (index >= 0 && plan.index(record.field(i).strip()) != index) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Quotes make a text of what would be null; a number is null with quotes, too. Where null is an empty
+    /// field, spaces are no number either.
+    private boolean isNull(String field, CqlType type, boolean quoted) {
+        boolean isText = ValueReader.isText(type);
+        String nullMarker = options.nullMarker();
+        return field.equals(nullMarker)
+                ? !quoted || !isText
+                : !isText && nullMarker.isEmpty() && field.isBlank();
+    }
+
+    @Override
+    public @Nullable CqlType type(String name) throws BadRowException {
+        int index = plan.index(name);
+        if (index < 0) {
+            boolean isNew = !plan.ignoresOthers() && !passedOver.contains(name);
+            if (isNew && passedOver.size() < PASSED_OVER_MAX) {
+                passedOver.add(name);
+            }
+            return null;
+        }
+        if (lengths[index] != MISSING) {
+            throw new BadRowException("column %s appears twice".formatted(name));
+        }
+        begun = bytes.length();
+        expectColumn(index);
+        return plan.columns().get(index).type();
+    }
+
+    @Override
+    public void value(String name, boolean isNull) {
+        int index = plan.index(name);
+        offsets[index] = begun;
+        lengths[index] = isNull ? BoundValues.NULL : bytes.length() - begun;
+    }
+}

@@ -1,0 +1,284 @@
+package io.helenus.tools.command.bulk;
+
+import io.helenus.engine.storage.files.NioStorageFiles;
+import io.helenus.shell.ClientSecurity;
+import io.helenus.shell.PasswordArgument;
+import io.helenus.shell.ShellOptions.InvalidOptionException;
+import io.helenus.shell.tls.KeyStorePasswords;
+import io.helenus.shell.tls.TlsOptions;
+import io.helenus.tools.lib.cassandra.SourceScanner;
+import io.helenus.tools.lib.cassandra.SourceTable;
+import io.helenus.tools.lib.cassandra.TableName;
+import io.helenus.tools.lib.load.LoadSettings;
+import io.helenus.tools.lib.load.NodeConnector;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.DoubleStream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `sstableloader`: a load of Cassandra's SSTables, with the command line of Cassandra's tool.
+@Command(
+        name = "sstableloader",
+        description =
+                "Loads Cassandra's SSTables, with the arguments of Cassandra's sstableloader. The last"
+                        + " two directories of the path name the keyspace and the table.",
+        sortOptions = false)
+final class SstableLoaderCommand extends BulkAction {
+    private static final int RETRIES = 10;
+    private static final double BYTES_PER_MIB = 1 << 20;
+    private static final double BYTES_PER_MEGABIT = 1e6 / Byte.SIZE;
+    private static final String STORE_PASSWORD = "cassandra";
+
+    @Parameters(paramLabel = "DIR", description = "A table's directory, or one of its snapshots.")
+    private Path directory = Path.of("");
+
+    @Option(
+            names = {"-d", "--nodes"},
+            required = true,
+            split = ",",
+            paramLabel = "HOST[:PORT]",
+            description = "Nodes to try as the contact point, with their CQL ports.")
+    private List<String> nodes = new ArrayList<>();
+
+    @Option(
+            names = {"-p", "--port"},
+            description = "The CQL port of nodes that name none (default: 9042).")
+    private int port = CqlContact.DEFAULT_PORT;
+
+    @Option(
+            names = {"-u", "--username"},
+            description = "The role to log in as.")
+    private @Nullable String username;
+
+    @Option(
+            names = {"-pw", "--password"},
+            paramLabel = "TEXT",
+            parameterConsumer = PasswordArgument.class,
+            description = "Its password (default: $HELENUS_PASSWORD, or a prompt).")
+    private @Nullable String password;
+
+    @Option(
+            names = {"-k", "--target-keyspace"},
+            description = "The target keyspace; case-sensitive.")
+    private @Nullable String keyspace;
+
+    @Option(
+            names = {"-tb", "--target-table"},
+            description = "The target table; case-sensitive.")
+    private @Nullable String table;
+
+    @Option(
+            names = {"-i", "--ignore"},
+            split = ",",
+            paramLabel = "ADDRESS[:PORT]",
+            description = "Nodes that get no data.")
+    private List<String> ignored = new ArrayList<>();
+
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "List the SSTables.")
+    private boolean verbose;
+
+    @Option(names = "--no-progress", description = "Show no progress bar.")
+    private boolean hidesProgress;
+
+    @Option(names = "--throttle-mib", description = "MiB per second to all replicas together.")
+    private double throttleMib;
+
+    @Option(
+            names = "--inter-dc-throttle-mib",
+            description = "The same; the lowest limit applies to all data centres.")
+    private double interDcThrottleMib;
+
+    @Option(
+            names = {"-t", "--throttle"},
+            description = "The same in megabits per second.")
+    private double throttleMegabits;
+
+    @Option(
+            names = {"-idct", "--inter-dc-throttle"},
+            description = "The same in megabits per second.")
+    private double interDcThrottleMegabits;
+
+    @Option(
+            names = {"-ts", "--truststore"},
+            description = "Use TLS, and trust the certificates in this JKS or PKCS #12 file.")
+    private @Nullable Path trustStore;
+
+    @Option(
+            names = {"-tspw", "--truststore-password"},
+            paramLabel = "TEXT",
+            parameterConsumer = PasswordArgument.class,
+            description = "Its password (default: cassandra).")
+    private @Nullable String trustStorePassword;
+
+    @Option(
+            names = {"-ks", "--keystore"},
+            description = "Use TLS, with the client certificate in this JKS or PKCS #12 file.")
+    private @Nullable Path keyStore;
+
+    @Option(
+            names = {"-kspw", "--keystore-password"},
+            paramLabel = "TEXT",
+            parameterConsumer = PasswordArgument.class,
+            description = "Its password (default: cassandra).")
+    private @Nullable String keyStorePassword;
+
+    /// They configure Cassandra's streaming, or what Helenus finds out or negotiates itself.
+    @Option(
+            names = {
+                "-sp",
+                "--storage-port",
+                "-ssp",
+                "--ssl-storage-port",
+                "-cph",
+                "--connections-per-host",
+                "-f",
+                "--conf-path",
+                "-ap",
+                "--auth-provider",
+                "-alg",
+                "--ssl-alg",
+                "-ciphers",
+                "--ssl-ciphers",
+                "-prtcl",
+                "--ssl-protocol",
+                "-st",
+                "--store-type",
+                "--entire-sstable-throttle-mib",
+                "--entire-sstable-inter-dc-throttle-mib"
+            },
+            hidden = true)
+    private List<String> withoutEffect = new ArrayList<>();
+
+    @Mixin private MemoryOption memory = new MemoryOption();
+
+    @Override
+    String afterInterruption() {
+        return CassandraLoad.AFTER_INTERRUPTION;
+    }
+
+    @Override
+    int work() throws IOException, BulkFailure, InterruptedException {
+        CassandraOptions.checkPort("--port", port, this::usage);
+        long bytesPerSecond = bytesPerSecond();
+        List<InetSocketAddress> contacts = addresses("--nodes", nodes, port);
+        List<InetSocketAddress> skipped = addresses("--ignore", ignored, 0);
+        if (!withoutEffect.isEmpty()) {
+            err().println(
+                            "Ignoring options that have no effect in Helenus: "
+                                    + String.join(" ", givenNames("-sp")));
+        }
+        CassandraLoad load =
+                new CassandraLoad(
+                        tables(), memory.sortingBytes(this::usage), isTerminal(hidesProgress));
+        ClientSecurity security = security(contacts.getFirst());
+        load.run(
+                new LoadSettings(
+                        findStoragePort(contacts, security),
+                        new NodeConnector(security),
+                        "",
+                        "",
+                        skipped,
+                        RETRIES,
+                        bytesPerSecond,
+                        Path.of(System.getProperty("java.io.tmpdir")),
+                        new NioStorageFiles(),
+                        err()),
+                Set.of(),
+                result -> result.print(out()));
+        return 0;
+    }
+
+    private List<InetSocketAddress> addresses(String option, List<String> texts, int portDefault) {
+        return texts.stream()
+                .map(text -> NodeOptions.address(option, text.strip(), portDefault, this::usage))
+                .toList();
+    }
+
+    /// @return 0 for no limit
+    private long bytesPerSecond() {
+        double[] limits = {
+            throttleMib * BYTES_PER_MIB,
+            interDcThrottleMib * BYTES_PER_MIB,
+            throttleMegabits * BYTES_PER_MEGABIT,
+            interDcThrottleMegabits * BYTES_PER_MEGABIT
+        };
+        if (!DoubleStream.of(limits).allMatch(limit -> limit >= 0)) {
+            throw usage("a throttle must be positive, or 0 for no limit");
+        }
+        return (long) Math.ceil(DoubleStream.of(limits).filter(limit -> limit > 0).min().orElse(0));
+    }
+
+    private List<SourceTable> tables() throws IOException, BulkFailure {
+        if (!Files.isDirectory(directory)) {
+            throw new BulkFailure(directory + ": there is no such directory");
+        }
+        List<SourceTable> tables = scan(null, err()::println);
+        if (table != null && tables.size() > 1) {
+            throw usage("--target-table needs the directory of one table");
+        }
+        if (table != null && tables.size() == 1) {
+            tables = scan(new TableName(tables.getFirst().target().keyspace(), table), _ -> {});
+        }
+        if (verbose) {
+            tables.forEach(each -> each.dataFiles().forEach(err()::println));
+        }
+        return tables;
+    }
+
+    private List<SourceTable> scan(@Nullable TableName target, Consumer<String> log)
+            throws IOException {
+        return SourceScanner.scan(
+                List.of(directory), new SourceScanner.Selection(null, keyspace, target, true), log);
+    }
+
+    private ClientSecurity security(InetSocketAddress contact) {
+        ClientSecurity login;
+        try {
+            login =
+                    ClientSecurity.forTool(
+                            new ClientSecurity.Given(username, password, false, null, null),
+                            contact.getHostString(),
+                            err()::println);
+        } catch (InvalidOptionException e) {
+            throw NodeOptions.wrong(e, this::usage);
+        }
+        if (trustStore == null && keyStore == null) {
+            return login;
+        }
+        KeyStorePasswords passwords =
+                new KeyStorePasswords(
+                        Objects.requireNonNullElse(trustStorePassword, STORE_PASSWORD),
+                        Objects.requireNonNullElse(keyStorePassword, STORE_PASSWORD));
+        return new ClientSecurity(
+                login.username(),
+                login.password(),
+                new TlsOptions(trustStore, keyStore, null, true, true, passwords));
+    }
+
+    /// The `storage_port` address of the first node that responds on its CQL port.
+    private static InetSocketAddress findStoragePort(
+            List<InetSocketAddress> contacts, ClientSecurity security) throws IOException {
+        List<String> failures = new ArrayList<>();
+        for (InetSocketAddress address : contacts) {
+            try (CqlContact contact = CqlContact.connect(address, security)) {
+                return new InetSocketAddress(address.getAddress(), contact.storagePort());
+            } catch (IOException e) {
+                failures.add(String.valueOf(e.getMessage()));
+            }
+        }
+        throw new IOException(String.join(System.lineSeparator(), failures));
+    }
+}

@@ -1,0 +1,191 @@
+package io.helenus.tools.command.changes;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
+import com.datastax.oss.driver.api.core.config.ProgrammaticDriverConfigLoaderBuilder;
+import com.datastax.oss.driver.internal.core.specex.ConstantSpeculativeExecutionPolicy;
+import io.helenus.shell.ClientSecurity;
+import io.helenus.shell.ShellOptions.InvalidOptionException;
+import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.command.bulk.CqlContact;
+import io.helenus.tools.command.bulk.Interruption;
+import io.helenus.tools.lib.client.DriverFailures;
+import io.helenus.tools.lib.client.DriverSessions;
+import io.helenus.tools.lib.client.HostAddress;
+import io.helenus.tools.lib.client.LoginOptions;
+import io.helenus.tools.lib.client.Retries;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// `helenus changes`.
+@Command(
+        name = "helenus changes",
+        sortOptions = false,
+        customSynopsis = "helenus changes KEYSPACE.TABLE [OPTION]...",
+        description =
+                "Follows the change feed of a table WITH cdc = {'enabled': true}, and prints each change as a JSON line in Debezium's envelope.",
+        footer = "%nExit codes: 0 --until was reached, 1 failure, 2 invalid command line.")
+public final class ChangesCommand {
+    private static final int FAILED = 1;
+    private static final int WRONG_USAGE = 2;
+    private static final Duration SPECULATION_DELAY = Duration.ofSeconds(1);
+
+    @Mixin private FollowOptions options = new FollowOptions();
+
+    @Option(
+            names = "--host",
+            split = ",",
+            paramLabel = "HOST[:PORT]",
+            description =
+                    "Nodes to try for the first connection (default: the hostname in --cqlshrc, or 127.0.0.1).")
+    private List<String> hosts = new ArrayList<>();
+
+    @Mixin private LoginOptions login = new LoginOptions();
+
+    @Option(
+            names = "--retries",
+            paramLabel = "N",
+            description =
+                    "Consecutive retries while nodes are unavailable, at most 10 s apart (default: no limit).")
+    private int retries = Integer.MAX_VALUE;
+
+    @Option(
+            names = "--request-timeout",
+            paramLabel = "SECONDS",
+            description = "The timeout of one request (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds = 15;
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Print this help.")
+    private boolean help;
+
+    private ChangesCommand() {}
+
+    /// Runs a command line.
+    ///
+    /// @param version the release, for the envelope
+    /// @param out for the help text
+    /// @return the exit code
+    public static int run(
+            List<String> arguments,
+            String version,
+            LineOutput lines,
+            PrintWriter out,
+            PrintWriter err) {
+        ChangesCommand command = new ChangesCommand();
+        CommandLine line = new CommandLine(command);
+        Consumer<String> log =
+                message -> err.println("helenus changes: " + ControlCharacters.escape(message));
+        try {
+            var _ =
+                    line.setCaseInsensitiveEnumValuesAllowed(true)
+                            .setExpandAtFiles(false)
+                            .parseArgs(arguments.toArray(String[]::new));
+            if (command.help) {
+                line.usage(out, CommandLine.Help.Ansi.OFF);
+                out.flush();
+                return 0;
+            }
+            command.check(line);
+            try (CqlSession session = command.connect(line, log);
+                    var _ = Interruption.begin()) {
+                command.follow(session, version, lines, log);
+            }
+            return 0;
+        } catch (ParameterException | InvalidOptionException e) {
+            log.accept(String.valueOf(e.getMessage()));
+            err.println("Try 'helenus changes --help'.");
+            return WRONG_USAGE;
+        } catch (ChangesException e) {
+            log.accept(String.valueOf(e.getMessage()));
+        } catch (DriverException e) {
+            String cause = DriverFailures.describe(e);
+            log.accept(cause);
+            if (cause.startsWith("Change feed position")) {
+                err.println(
+                        "To start again, delete any checkpoint and omit --since; add --snapshot for the existing rows.");
+            }
+        } catch (InterruptedException _) {
+            // SIGINT or SIGTERM, which decides the exit code
+        }
+        return FAILED;
+    }
+
+    private void check(CommandLine line) {
+        if (options.snapshot && options.since != null) {
+            throw new ParameterException(line, "--snapshot and --since exclude each other");
+        }
+        checkMinimum(line, "--page-size", options.pageSize, 1);
+        checkMinimum(line, "--poll-interval", options.pollMillis, 1);
+        checkMinimum(line, "--request-timeout", timeoutSeconds, 1);
+        checkMinimum(line, "--retries", retries, 0);
+    }
+
+    private static void checkMinimum(CommandLine line, String option, int value, int minimum) {
+        if (value < minimum) {
+            throw new ParameterException(
+                    line, "%s is %d, must be at least %d".formatted(option, value, minimum));
+        }
+    }
+
+    private CqlSession connect(CommandLine line, Consumer<String> log) {
+        List<InetSocketAddress> nodes = new ArrayList<>();
+        for (String host : hosts.isEmpty() ? List.of(login.defaultHost()) : hosts) {
+            nodes.add(
+                    HostAddress.parse(
+                            "--host",
+                            host,
+                            CqlContact.DEFAULT_PORT,
+                            message -> new ParameterException(line, message)));
+        }
+        ClientSecurity security = login.security(nodes.getFirst(), log);
+        List<String> failures = new ArrayList<>();
+        for (InetSocketAddress node : nodes) {
+            try {
+                return DriverSessions.connect(
+                        node,
+                        security,
+                        Duration.ofSeconds(timeoutSeconds),
+                        ChangesCommand::speculate);
+            } catch (IOException e) {
+                failures.add(String.valueOf(e.getMessage()));
+            }
+        }
+        throw new ChangesException(String.join(" ", failures));
+    }
+
+    /// A coordinator that hangs would otherwise stop the output for the whole request timeout.
+    private static void speculate(ProgrammaticDriverConfigLoaderBuilder config) {
+        config.withClass(
+                        DefaultDriverOption.SPECULATIVE_EXECUTION_POLICY_CLASS,
+                        ConstantSpeculativeExecutionPolicy.class)
+                .withInt(DefaultDriverOption.SPECULATIVE_EXECUTION_MAX, 2)
+                .withDuration(DefaultDriverOption.SPECULATIVE_EXECUTION_DELAY, SPECULATION_DELAY);
+    }
+
+    private void follow(CqlSession session, String version, LineOutput lines, Consumer<String> log)
+            throws InterruptedException {
+        FeedClient client = new FeedClient(session, new Retries(retries, log), options);
+        EnvelopePrinter printer =
+                new EnvelopePrinter(version, client.clusterName(), client::table, lines);
+        try (FeedCheckpoint checkpoint =
+                options.checkpoint == null
+                        ? null
+                        : new FeedCheckpoint(options.checkpoint, client.table(), options.shard)) {
+            new Follower(client, options, printer, lines, checkpoint).run();
+        }
+    }
+}

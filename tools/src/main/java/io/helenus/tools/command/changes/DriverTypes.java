@@ -1,0 +1,44 @@
+package io.helenus.tools.command.changes;
+
+import com.datastax.oss.driver.api.core.CqlIdentifier;
+import com.datastax.oss.driver.api.core.type.ContainerType;
+import com.datastax.oss.driver.api.core.type.DataType;
+import com.datastax.oss.driver.api.core.type.UserDefinedType;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.ListType;
+import io.helenus.engine.types.MapType;
+import io.helenus.engine.types.TupleType;
+import io.helenus.engine.types.TypeParser;
+import io.helenus.engine.types.UserType;
+import io.helenus.engine.types.VectorType;
+import java.util.List;
+
+/// Converts the driver's types to those that format values.
+final class DriverTypes {
+    private DriverTypes() {}
+
+    /// Lists and sets are both JSON arrays, so one type serves for both.
+    static CqlType convert(DataType type) {
+        return switch (type) {
+            case com.datastax.oss.driver.api.core.type.VectorType vector ->
+                    new VectorType(convert(vector.getElementType()), vector.getDimensions());
+            case ContainerType listOrSet -> new ListType(convert(listOrSet.getElementType()), true);
+            case com.datastax.oss.driver.api.core.type.MapType map ->
+                    new MapType(convert(map.getKeyType()), convert(map.getValueType()), true);
+            case com.datastax.oss.driver.api.core.type.TupleType tuple ->
+                    new TupleType(convert(tuple.getComponentTypes()));
+            case UserDefinedType user ->
+                    new UserType(
+                            String.valueOf(user.getKeyspace()),
+                            user.getName().asInternal(),
+                            user.getFieldNames().stream().map(CqlIdentifier::asInternal).toList(),
+                            convert(user.getFieldTypes()),
+                            true);
+            default -> TypeParser.parse(type.asCql(false, false));
+        };
+    }
+
+    private static List<CqlType> convert(List<DataType> types) {
+        return types.stream().map(DriverTypes::convert).toList();
+    }
+}

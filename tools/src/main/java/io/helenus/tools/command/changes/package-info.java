@@ -1,0 +1,17 @@
+/// `helenus changes`: a client of `SELECT … FROM CHANGES OF`, called by `Main`. It runs on one thread, which SIGINT and SIGTERM
+/// interrupt. `tools/CHANGES.md` is the manual.
+///
+/// [Follower] requests pages through [FeedClient] and passes whole changes to [EnvelopePrinter]. It saves a position only after
+/// [LineOutput] has written every line before it, so a crash repeats lines and never loses one.
+///
+/// A checkpoint has three lines of UTF-8:
+///
+/// | line | content                                                                                          |
+/// |------|--------------------------------------------------------------------------------------------------|
+/// | 1    | `helenus changes checkpoint 1`, ending with the format version                                   |
+/// | 2    | a JSON object: `table`, `table_id`, `shard`, and `position` and `snapshot_page` as in [Progress] |
+/// | 3    | the CRC32C of line 2, in hexadecimal                                                             |
+@NullMarked
+package io.helenus.tools.command.changes;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,138 @@
+package io.helenus.tools.command.copy;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.Row;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.types.TypeParser;
+import io.helenus.engine.types.UserType;
+import io.helenus.tools.command.copy.CopyColumn.Kind;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/// The table as the server's schema has it. Immutable.
+///
+/// @param columns in the order of COPY: partition key, clustering columns, and the others by name
+record CopyTable(String keyspace, String name, List<CopyColumn> columns) {
+    private record Found(CopyColumn column, int position) {}
+
+    CopyTable {
+        columns = List.copyOf(columns);
+    }
+
+    /// @throws CopyFailure if there is none
+    static CopyTable load(CqlSession session, String keyspace, String name) throws CopyFailure {
+        List<Found> found = new ArrayList<>();
+        for (String schema : List.of("system_schema", "system_virtual_schema")) {
+            if (found.isEmpty()) {
+                for (Row row :
+                        session.execute(
+                                "SELECT column_name, kind, position, type FROM "
+                                        + schema
+                                        + ".columns WHERE keyspace_name = ? AND table_name = ?",
+                                keyspace,
+                                name)) {
+                    found.add(
+                            new Found(
+                                    new CopyColumn(
+                                            text(row, "column_name"),
+                                            type(session, keyspace, text(row, "type")),
+                                            Kind.of(text(row, "kind"))),
+                                    row.getInt("position")));
+                }
+            }
+        }
+        if (found.isEmpty()) {
+            throw new CopyFailure("Column family %s not found".formatted(name));
+        }
+        found.sort(
+                Comparator.<Found>comparingInt(each ->
+                                each.column.isPrimaryKey()
+                                        ? each.column.kind().ordinal()
+                                        : Kind.STATIC.ordinal())
+                        .thenComparingInt(each -> each.column.isPrimaryKey() ? each.position : 0)
+                        .thenComparing(each -> each.column.name()));
+        return new CopyTable(keyspace, name, found.stream().map(Found::column).toList());
+    }
+
+    private static CqlType type(CqlSession session, String keyspace, String text)
+            throws CopyFailure {
+        try {
+            return TypeParser.parse(text, (_, name) -> userType(session, keyspace, name));
+        } catch (InvalidValueException e) {
+            throw new CopyFailure("type %s: %s".formatted(text, e.getMessage()), e);
+        }
+    }
+
+    private static @Nullable UserType userType(CqlSession session, String keyspace, String name) {
+        Row row =
+                session.execute(
+                                "SELECT field_names, field_types FROM system_schema.types"
+                                        + " WHERE keyspace_name = ? AND type_name = ?",
+                                keyspace,
+                                name)
+                        .one();
+        if (row == null) {
+            return null;
+        }
+        List<String> names = row.getList("field_names", String.class);
+        List<String> types = row.getList("field_types", String.class);
+        if (names == null || types == null) {
+            return null;
+        }
+        List<CqlType> fields = new ArrayList<>();
+        for (String type : types) {
+            fields.add(TypeParser.parse(type, (_, inner) -> userType(session, keyspace, inner)));
+        }
+        return new UserType(keyspace, name, names, fields, false);
+    }
+
+    private static String text(Row row, String column) {
+        String text = row.getString(column);
+        return text == null ? "" : text;
+    }
+
+    /// Those of a command, or all.
+    ///
+    /// @throws CopyFailure if one is unknown
+    List<CopyColumn> columns(List<String> names) throws CopyFailure {
+        if (names.isEmpty()) {
+            return columns;
+        }
+        List<CopyColumn> chosen = new ArrayList<>();
+        for (String column : names) {
+            chosen.add(
+                    columns.stream()
+                            .filter(each -> each.name().equals(column))
+                            .findFirst()
+                            .orElseThrow(() -> new CopyFailure("Invalid column name " + column)));
+        }
+        return chosen;
+    }
+
+    /// Whether it is a Helenus table with `conflict_resolution = 'siblings'`.
+    boolean keepsSiblings(CqlSession session) {
+        Row row =
+                session.execute(
+                                "SELECT extensions FROM system_schema.tables WHERE keyspace_name = ? AND table_name = ?",
+                                keyspace,
+                                name)
+                        .one();
+        Map<String, ByteBuffer> extensions =
+                row == null ? null : row.getMap(0, String.class, ByteBuffer.class);
+        return extensions != null && extensions.containsKey("conflict_resolution");
+    }
+
+    /// A name as CQL, also if it is a word of the language.
+    static String quoted(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    String cqlName() {
+        return quoted(keyspace) + "." + quoted(name);
+    }
+}

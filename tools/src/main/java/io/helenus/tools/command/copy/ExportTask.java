@@ -1,0 +1,304 @@
+package io.helenus.tools.command.copy;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.cql.SimpleStatement;
+import io.helenus.engine.util.background.Backoff;
+import io.helenus.shell.copy.CopyConsole;
+import io.helenus.shell.copy.CopyRequest;
+import io.helenus.tools.command.copy.CopyColumn.Kind;
+import io.helenus.tools.command.copy.OrderedOutput.Rows;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// COPY TO. Reads the table's first page, and estimates the table's size from the last token in it. A small table is
+/// read sequentially; a larger one is read by token range on several threads.
+final class ExportTask {
+    private static final int PAGES_PER_RANGE = 4;
+    private static final int RANGES_MAX = 1 << 16;
+    private static final Backoff BACKOFF = Backoff.ofMillis(1_000, 32_000);
+    private static final String SYSTEM = "system";
+
+    private final CqlSession session;
+    private final CopyRequest request;
+    private final CopyConsole console;
+    private final CopyOptions options;
+    private final CopyTable table;
+    private final List<CopyColumn> columns;
+    private final String select;
+    private final String token;
+    private final RateMeter meter;
+    private final FieldWriter writer;
+    private final AtomicInteger rangesDone = new AtomicInteger();
+
+    /// Tokens after `from` up to `to`; null has no limit.
+    private record Range(@Nullable Long from, @Nullable Long to) {}
+
+    ExportTask(
+            CopyRequest request,
+            CopyConsole console,
+            CopyOptions options,
+            CopyTable table,
+            List<CopyColumn> columns)
+            throws CopyFailure {
+        this.session = request.session();
+        this.request = request;
+        this.console = console;
+        this.options = options;
+        this.table = table;
+        this.columns = columns;
+        token =
+                table.columns().stream()
+                        .filter(column -> column.kind() == Kind.PARTITION_KEY)
+                        .map(column -> CopyTable.quoted(column.name()))
+                        .collect(Collectors.joining(", ", "token(", ")"));
+        select =
+                columns.stream()
+                        .map(column -> CopyTable.quoted(column.name()))
+                        .collect(Collectors.joining(", ", "SELECT ", ""));
+        meter = new RateMeter(console, options, request.file() == null);
+        writer = new FieldWriter(options, request.file() == null && console.isTerminal());
+    }
+
+    void run() throws CopyFailure, IOException, InterruptedException {
+        String name = request.file();
+        Path file = name == null ? null : console.path(name);
+        if (file == null && options.fileRowsMax > 0) {
+            console.error(
+                    "WARNING: maxoutputsize %d ignored when writing to STDOUT"
+                            .formatted(options.fileRowsMax));
+        }
+        OrderedOutput out;
+        try {
+            out =
+                    new OrderedOutput(
+                            file,
+                            console.standardOutput(),
+                            options.encoding,
+                            options.fileRowsMax == 0 ? -1 : options.fileRowsMax);
+        } catch (IOException e) {
+            throw new CopyFailure("Can't open '%s' for writing: %s".formatted(name, e), e);
+        }
+        try (out) {
+            if (name != null) {
+                CsvCopier.greet(console, table, columns);
+            }
+            if (options.hasHeader) {
+                StringBuilder header = new StringBuilder();
+                writer.header(columns, header);
+                out.header(header.toString());
+            }
+            export(out);
+        } finally {
+            meter.end();
+        }
+        if (name != null) {
+            console.say(
+                    "%d rows exported to %d files in %s."
+                            .formatted(meter.rows(), out.files(), meter.elapsed()));
+        }
+    }
+
+    private void export(OrderedOutput out) throws IOException, InterruptedException {
+        List<Range> ranges = ranges();
+        int threads = Math.min(ranges.size(), Math.min(options.threads + 1, options.requestsMax));
+        AtomicInteger next = new AtomicInteger();
+        AtomicReference<@Nullable IOException> failure = new AtomicReference<>();
+        List<Thread> workers = new ArrayList<>();
+        for (int i = 0; i < threads; i++) {
+            workers.add(
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("helenus-copy-to-" + i)
+                            .start(() -> work(ranges, next, out, failure)));
+        }
+        try {
+            for (Thread worker : workers) {
+                worker.join();
+            }
+        } finally {
+            workers.forEach(Thread::interrupt);
+        }
+        IOException failed = failure.get();
+        if (failed != null) {
+            throw failed;
+        }
+        if (rangesDone.get() < ranges.size()) {
+            console.error(
+                    "Exported %d ranges out of %d total ranges, some records might be missing"
+                            .formatted(rangesDone.get(), ranges.size()));
+        }
+    }
+
+    private void work(
+            List<Range> ranges,
+            AtomicInteger next,
+            OrderedOutput out,
+            AtomicReference<@Nullable IOException> failure) {
+
+        try {
+            for (int i = next.getAndIncrement(); i < ranges.size(); i = next.getAndIncrement()) {
+                export(i, ranges.get(i), out);
+                out.end(i);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            failure.compareAndSet(null, e);
+            next.set(ranges.size());
+        }
+    }
+
+    private void export(int number, Range range, OrderedOutput out)
+            throws IOException, InterruptedException {
+        SimpleStatement statement = statement(range, select);
+        long rows = 0;
+        int attempt = 0;
+        while (true) {
+            attempt++;
+            try {
+                CompletionStage<AsyncResultSet> next = session.executeAsync(statement);
+                while (next != null) {
+                    AsyncResultSet page = next.toCompletableFuture().get();
+                    ByteBuffer rest = page.getExecutionInfo().getPagingState();
+                    next = page.hasMorePages() ? page.fetchNextPage() : null;
+                    Rows text = text(page);
+                    if (!out.add(number, text)) {
+                        return;
+                    }
+                    rows += text.count();
+                    meter.add(text.count());
+                    statement = statement.setPagingState(rest); // from where it would go on
+                    attempt = 1;
+                }
+                rangesDone.incrementAndGet();
+                return;
+            } catch (ExecutionException e) {
+                Throwable cause = e.getCause() == null ? e : e.getCause();
+                String problem =
+                        "Error for (%s, %s): %s"
+                                .formatted(range.from, range.to, console.explain(cause));
+                if (attempt >= options.attemptsMax) {
+                    console.error(
+                            "%s (permanently given up after %d rows and %d attempts)"
+                                    .formatted(problem, rows, attempt));
+                    return;
+                }
+                console.warn(
+                        "%s (will try again later attempt %d of %d)"
+                                .formatted(problem, attempt, options.attemptsMax));
+                Thread.sleep(BACKOFF.millis(attempt - 1));
+            }
+        }
+    }
+
+    private Rows text(AsyncResultSet page) {
+        StringBuilder text = new StringBuilder(page.remaining() * 64);
+        int[] ends = new int[page.remaining()];
+        int row = 0;
+        for (Row values : page.currentPage()) {
+            for (int i = 0; i < columns.size(); i++) {
+                int start = writer.begin(i, text);
+                ByteBuffer value = values.getBytesUnsafe(i);
+                if (value == null) {
+                    text.append(options.nullMarker);
+                } else {
+                    byte[] bytes = value.hasArray() ? value.array() : copy(value);
+                    int offset = value.hasArray() ? value.arrayOffset() + value.position() : 0;
+                    writer.value(columns.get(i).type(), bytes, offset, value.remaining(), text);
+                }
+                writer.end(start, columns.size(), text);
+            }
+            writer.endRow(text);
+            ends[row++] = text.length();
+        }
+        return new Rows(text.toString(), row == ends.length ? ends : Arrays.copyOf(ends, row));
+    }
+
+    private static byte[] copy(ByteBuffer value) {
+        byte[] bytes = new byte[value.remaining()];
+        value.get(value.position(), bytes);
+        return bytes;
+    }
+
+    // ---- Ranges
+
+    private SimpleStatement statement(Range range, String selected) {
+        StringBuilder query = new StringBuilder(selected).append(" FROM ").append(table.cqlName());
+        query.append(range.from == null && range.to == null ? "" : " WHERE ");
+        if (range.from != null) {
+            query.append(token).append(" > ").append(range.from);
+        }
+        query.append(range.from != null && range.to != null ? " AND " : "");
+        if (range.to != null) {
+            query.append(token).append(" <= ").append(range.to);
+        }
+        return SimpleStatement.newInstance(query.toString())
+                .setConsistencyLevel(request.consistency())
+                .setPageSize(options.pageRows)
+                .setTimeout(Duration.ofSeconds(options.pageSeconds))
+                .setIdempotent(true);
+    }
+
+    /// One if the table has little more than a page, or its tokens are no numbers.
+    private List<Range> ranges() throws InterruptedException {
+        Range all = new Range(options.beginToken, options.endToken);
+        if (table.keyspace().startsWith(SYSTEM) || options.requestsMax == 1) {
+            return List.of(all);
+        }
+        Object last = null;
+        int rows = 0;
+        try {
+            AsyncResultSet page =
+                    session.executeAsync(statement(all, "SELECT " + token))
+                            .toCompletableFuture()
+                            .get();
+            if (!page.hasMorePages()) {
+                return List.of(all);
+            }
+            for (Row row : page.currentPage()) {
+                last = row.getObject(0);
+                rows++;
+            }
+        } catch (ExecutionException _) {
+            return List.of(all); // what is wrong will be said when it is read
+        }
+        if (!(last instanceof Long lastToken)) {
+            return List.of(all);
+        }
+        double from = all.from == null ? Long.MIN_VALUE : all.from;
+        double to = all.to == null ? Long.MAX_VALUE : all.to;
+        double total = rows * (to - from) / Math.max(1, lastToken - from);
+        int count =
+                (int)
+                        Math.clamp(
+                                total / ((double) PAGES_PER_RANGE * options.pageRows),
+                                1,
+                                RANGES_MAX);
+        return ranges(all, from, (to - from) / count, count);
+    }
+
+    private static List<Range> ranges(Range all, double from, double size, int count) {
+        List<Range> ranges = new ArrayList<>(count);
+        Long begin = all.from;
+        for (int i = 1; i < count; i++) {
+            long end = (long) (from + i * size);
+            ranges.add(new Range(begin, end));
+            begin = end;
+        }
+        ranges.add(new Range(begin, all.to));
+        return ranges;
+    }
+}

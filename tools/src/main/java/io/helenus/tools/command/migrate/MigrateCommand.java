@@ -1,0 +1,244 @@
+package io.helenus.tools.command.migrate;
+
+import com.datastax.oss.driver.api.core.DriverException;
+import io.helenus.cql.CqlWords;
+import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.command.migrate.SchemaObject.Kind;
+import io.helenus.tools.lib.client.DriverFailures;
+import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.output.ProgressReporter;
+import java.io.PrintWriter;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// `helenus migrate`.
+@Command(
+        name = "helenus migrate",
+        sortOptions = false,
+        abbreviateSynopsis = true,
+        customSynopsis = "helenus migrate --from HOST[:PORT] --to HOST[:PORT] [OPTION]...",
+        description =
+                "Copies the schema, roles and rows of a running Cassandra, ScyllaDB or Helenus cluster to another, with write times and TTLs."
+                        + " Run the same command again to resume an interrupted run.",
+        footer =
+                "%nExit codes: 0 everything was copied or is equal, 1 errors or differences, 2 invalid command line.")
+public final class MigrateCommand {
+    private static final int FAILED = 1;
+    private static final int WRONG_USAGE = 2;
+
+    private enum Part {
+        SCHEMA,
+        ROLES,
+        ROWS
+    }
+
+    @Option(
+            names = "--verify",
+            description = "Compare the clusters and list the differences. Writes nothing.")
+    boolean verifies;
+
+    @Option(
+            names = "--print-schema",
+            description = "Print the statements that would create the schema. Writes nothing.")
+    boolean printsSchema;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "PART",
+            description = "Any of schema, roles and rows (default: all).")
+    private Set<Part> only = new HashSet<>();
+
+    @Option(
+            names = "--include",
+            split = ",",
+            paramLabel = "NAME",
+            converter = Selection.NameConverter.class,
+            description = "A keyspace or keyspace.table to process (default: all user keyspaces).")
+    private Set<String> included = new HashSet<>();
+
+    @Option(
+            names = "--exclude",
+            split = ",",
+            paramLabel = "NAME",
+            converter = Selection.NameConverter.class,
+            description = "A keyspace, or a table, index or view as keyspace.name, to skip.")
+    private Set<String> excluded = new HashSet<>();
+
+    @Option(
+            names = "--map-dc",
+            paramLabel = "OLD=NEW",
+            description =
+                    "Rename a data centre in replication settings and roles; an empty NEW drops it. Not needed if both clusters have one data centre.")
+    private Map<String, String> datacenterNames = new HashMap<>();
+
+    @CommandLine.Mixin Limits limits = new Limits();
+
+    @CommandLine.Mixin RowOptions rows = new RowOptions();
+
+    @Option(
+            names = {"-h", "--help"},
+            usageHelp = true,
+            description = "Print this help.")
+    boolean help;
+
+    private MigrateCommand() {}
+
+    /// Runs a command line.
+    ///
+    /// @return the exit code
+    public static int run(
+            List<String> arguments,
+            Map<String, String> environment,
+            PrintWriter out,
+            PrintWriter err)
+            throws InterruptedException {
+        MigrateCommand command = new MigrateCommand();
+        CommandLine line = new CommandLine(command);
+        EndpointOptions from = new EndpointOptions(line.getCommandSpec(), "--from", "source");
+        EndpointOptions to = new EndpointOptions(line.getCommandSpec(), "--to", "target");
+        Report report = new Report(out, err, ProgressReporter.isTerminal());
+        try {
+            var _ =
+                    line.setCaseInsensitiveEnumValuesAllowed(true)
+                            .setExpandAtFiles(false)
+                            .parseArgs(arguments.toArray(String[]::new));
+            if (command.help) {
+                line.usage(out, CommandLine.Help.Ansi.OFF);
+                out.flush();
+                return 0;
+            }
+            command.check(line);
+            try (Endpoint source = from.connect(environment, command.limits, report);
+                    Endpoint target = to.connect(environment, command.limits, report)) {
+                return command.run(source, target, report);
+            }
+        } catch (ParameterException e) {
+            fail(err, e.getMessage());
+            err.println("Try 'helenus migrate --help'.");
+            return WRONG_USAGE;
+        } catch (MigrationException e) {
+            fail(err, e.getMessage());
+            return FAILED;
+        } catch (DriverException e) {
+            fail(err, DriverFailures.describe(e));
+            return FAILED;
+        }
+    }
+
+    private static void fail(PrintWriter err, @Nullable String message) {
+        err.println("helenus migrate: " + ControlCharacters.escape(String.valueOf(message)));
+    }
+
+    private void check(CommandLine line) {
+        if (verifies && printsSchema) {
+            throw new ParameterException(line, "--verify and --print-schema exclude each other");
+        }
+        checkRange(line, "--parallel", 1, Partitioner.RANGES);
+        checkRange(line, "--page-size", 1, PageReader.MAX_PAGE_ROWS);
+        List.of("--request-timeout", "--max-differences")
+                .forEach(option -> checkRange(line, option, 1, Integer.MAX_VALUE));
+        List.of("--max-rows-per-second", "--max-mib-per-second", "--retries", "--ttl-tolerance")
+                .forEach(option -> checkRange(line, option, 0, Integer.MAX_VALUE));
+    }
+
+    private static void checkRange(CommandLine line, String option, int minimum, int maximum) {
+        Number value = line.getCommandSpec().findOption(option).getValue();
+        if (!(value.doubleValue() >= minimum && value.doubleValue() <= maximum)) {
+            throw new ParameterException(
+                    line,
+                    "%s is %s, must be from %d to %d".formatted(option, value, minimum, maximum));
+        }
+    }
+
+    private boolean has(Part part) {
+        return only.isEmpty() || only.contains(part);
+    }
+
+    private int run(Endpoint source, Endpoint target, Report report) throws InterruptedException {
+        if (source.isSameClusterAs(target)) {
+            throw new MigrationException("--from and --to are nodes of the same cluster");
+        }
+        Selection selection = new Selection(included, excluded);
+        ClusterSchema schema = ClusterSchema.read(source, selection);
+        requireKnownNames(schema);
+        DatacenterMap datacenters =
+                DatacenterMap.of(datacenterNames, source.datacenters(), target.datacenters());
+        SchemaMigration objects =
+                new SchemaMigration(schema, target, selection, datacenters, report);
+        if (printsSchema) {
+            objects.print();
+            return 0;
+        }
+        try (Checkpoint checkpoint = Checkpoint.open(rows.checkpoint)) {
+            if (has(Part.SCHEMA) && verifies) {
+                objects.verify();
+            } else if (has(Part.SCHEMA)) {
+                objects.copy();
+            }
+            if (has(Part.ROLES) && canProcessRoles(source, target, report)) {
+                RoleMigration roles =
+                        new RoleMigration(source, target, schema, selection, datacenters, report);
+                if (verifies) {
+                    roles.verify();
+                } else {
+                    roles.copy();
+                }
+            }
+            if (has(Part.ROWS)) {
+                new RowMigration(source, target, rows, limits.parallel, checkpoint, report)
+                        .run(schema, ClusterSchema.read(target, selection), verifies);
+            }
+        }
+        String outcome =
+                verifies
+                        ? "Verification finished: %s, "
+                                .formatted(Report.count(report.differences(), "difference"))
+                        : "Migration finished: ";
+        report.result(outcome + Report.count(report.errors(), "error"));
+        return report.differences() == 0 && report.errors() == 0 ? 0 : FAILED;
+    }
+
+    /// A misspelt name would otherwise select nothing, and succeed.
+    private void requireKnownNames(ClusterSchema schema) {
+        for (String name : included) {
+            String[] parts = name.split("\\.");
+            if (parts.length == 1
+                    ? !schema.has(Kind.KEYSPACE, CqlWords.identifier(name))
+                    : !schema.has(Kind.TABLE, Cql.name(parts[0], parts[1]))) {
+                throw new MigrationException(
+                        "--include %s: the source has no such user keyspace or table, or it is excluded"
+                                .formatted(name));
+            }
+        }
+        for (String name : excluded) {
+            if (!schema.allNames().contains(name)) {
+                throw new MigrationException(
+                        "--exclude %s: the source has no such keyspace, table, index or view"
+                                .formatted(name));
+            }
+        }
+    }
+
+    /// Without authentication Cassandra still has its default superuser, which must not be copied by accident.
+    private boolean canProcessRoles(Endpoint source, Endpoint target, Report report) {
+        if (source.isAuthenticated() && target.isAuthenticated()) {
+            return true;
+        }
+        String message = "roles are skipped, because they need a login on both clusters";
+        if (only.contains(Part.ROLES)) {
+            report.error(message);
+        } else if (source.isAuthenticated()) {
+            report.warning(message);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,53 @@
+package io.helenus.tools.command.migrate;
+
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+
+/// The partitioners whose token space can be split evenly.
+enum Partitioner {
+    MURMUR3(
+            "Murmur3Partitioner",
+            BigInteger.valueOf(Long.MIN_VALUE),
+            BigInteger.valueOf(Long.MAX_VALUE)),
+    RANDOM("RandomPartitioner", BigInteger.ONE.negate(), BigInteger.TWO.pow(127));
+
+    /// The number of ranges of each table. A range is resumed from a token within it, so the size of the table does not matter.
+    static final int RANGES = 64;
+
+    private final String className;
+    private final BigInteger minimum; // no key has it
+    private final BigInteger maximum;
+
+    Partitioner(String className, BigInteger minimum, BigInteger maximum) {
+        this.className = className;
+        this.minimum = minimum;
+        this.maximum = maximum;
+    }
+
+    /// @param name the class name in `system.local`
+    static Partitioner of(String name) {
+        for (Partitioner each : values()) {
+            if (name.endsWith("." + each.className)) {
+                return each;
+            }
+        }
+        throw new MigrationException(
+                "cannot split the token ranges of %s; load snapshots with 'helenus bulk load' instead"
+                        .formatted(name));
+    }
+
+    /// Range `i` has the tokens above `boundary(i)`, up to and including `boundary(i + 1)`.
+    BigInteger boundary(int index) {
+        return maximum.subtract(minimum)
+                .multiply(BigInteger.valueOf(index))
+                .divide(BigInteger.valueOf(RANGES))
+                .add(minimum);
+    }
+
+    /// The bound value: a bigint or a varint.
+    ByteBuffer serialize(BigInteger token) {
+        return this == MURMUR3
+                ? ByteBuffer.allocate(Long.BYTES).putLong(0, token.longValueExact())
+                : ByteBuffer.wrap(token.toByteArray());
+    }
+}

@@ -1,0 +1,218 @@
+package io.helenus.tools.command.migrate;
+
+import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
+import com.datastax.oss.driver.api.core.DriverException;
+import io.helenus.cql.CqlWords;
+import io.helenus.tools.lib.client.DriverFailures;
+import io.helenus.tools.lib.client.Retries;
+import java.util.Set;
+
+/// Copies or verifies the rows of the selected tables, one table after the other.
+record RowMigration(
+        Endpoint source,
+        Endpoint target,
+        RowOptions options,
+        int parallel,
+        Checkpoint checkpoint,
+        Report report) {
+    /// At these levels a read sees every acknowledged write, whatever the replication factor.
+    private static final Set<DefaultConsistencyLevel> STRONG_LEVELS =
+            Set.of(
+                    DefaultConsistencyLevel.QUORUM,
+                    DefaultConsistencyLevel.LOCAL_QUORUM,
+                    DefaultConsistencyLevel.ALL);
+
+    /// A failure of one table is reported, and the others continue. An unreachable cluster ends the run.
+    void run(ClusterSchema sourceSchema, ClusterSchema targetSchema, boolean verifies)
+            throws InterruptedException {
+        source.routeToReplicas();
+        target.routeToReplicas();
+        int number = 0;
+        boolean hasFailedPass = false;
+        for (TableDefinition table : sourceSchema.tables().values()) {
+            number++;
+            TableDefinition other = targetSchema.tables().get(table.name());
+            String mismatch =
+                    other == null ? "the target has no such table" : table.mismatch(other);
+            if (other == null || mismatch != null) {
+                report.error("%s: rows skipped: %s".formatted(table.name(), mismatch));
+                continue;
+            }
+            String title =
+                    "%s (%d of %d)".formatted(table.name(), number, sourceSchema.tables().size());
+            hasFailedPass |= !process(table, other, title, verifies);
+        }
+        if (hasFailedPass && !verifies) {
+            report.warning(
+                    "the next run resumes from %s; delete that file to copy all tables again"
+                            .formatted(options.checkpoint));
+        } else {
+            checkpoint.complete();
+        }
+    }
+
+    /// @return false if it failed
+    private boolean process(
+            TableDefinition table, TableDefinition other, String title, boolean verifies)
+            throws InterruptedException {
+        // A table that is recreated has a new id, and starts again.
+        String ids = table.id() + "/" + other.id();
+        try {
+            requireUnmasked(source, table);
+            requireUnmasked(target, other);
+            if (verifies) {
+                verify(table, ids, title);
+            } else {
+                copy(table, other, ids, title);
+            }
+            return true;
+        } catch (MigrationException e) {
+            report.error(table.name() + ": " + e.getMessage());
+        } catch (DriverException e) {
+            String message = table.name() + ": " + DriverFailures.describe(e);
+            if (DriverFailures.isTransient(e)) {
+                throw new MigrationException(message + "; run the same command to resume", e);
+            }
+            report.error(message);
+        }
+        return false;
+    }
+
+    /// Without UNMASK a query returns the masks in place of the data, and no error.
+    private static void requireUnmasked(Endpoint cluster, TableDefinition table)
+            throws InterruptedException {
+        String username = cluster.security().username();
+        if (!table.isMasked() || !cluster.isAuthenticated()) {
+            return;
+        }
+        if (username == null) {
+            throw new MigrationException(
+                    "the table has masked columns, and UNMASK cannot be checked for a certificate; log in to the %s with a password"
+                            .formatted(cluster.name()));
+        }
+        String role = CqlWords.string(username);
+        if (cluster.execute("LIST ROLES OF " + role).stream().noneMatch(row -> row.isTrue("super"))
+                && cluster.execute("LIST UNMASK ON TABLE %s OF %s".formatted(table.name(), role))
+                        .isEmpty()) {
+            throw new MigrationException(
+                    "the table has masked columns, and role %s lacks UNMASK on the %s"
+                            .formatted(username, cluster.name()));
+        }
+    }
+
+    private void copy(TableDefinition table, TableDefinition other, String ids, String title)
+            throws InterruptedException {
+        TableReader reader = new TableReader(source, table);
+        warnOfUntimedColumns(
+                table,
+                reader,
+                source,
+                "their cells get the time of --assumed-writetime and the row's TTL");
+        Endpoint writes = target.at(writeLevel(other, !table.isIdempotent()));
+        boolean hasWriteIds =
+                (!table.isIdempotent() || other.isTransactional())
+                        && WriteIds.areSupported(target, other);
+        if (!hasWriteIds && (other.keepsSiblings() || other.isTransactional())) {
+            throw new MigrationException(
+                    "the target's release cannot receive a copy of a table with %s; upgrade it"
+                            .formatted(other.keepsSiblings() ? "siblings" : "transactions"));
+        }
+        CopyContext context =
+                new CopyContext(
+                        table,
+                        reader,
+                        writes,
+                        new TableReader(writes, table),
+                        hasWriteIds,
+                        options);
+        Parallel.Task<TablePass.Range> copier;
+        if (table.keepsSiblings()) {
+            copier = rowByRow(reader, new SiblingCopier(context));
+        } else if (table.hasCounters()) {
+            copier = rowByRow(reader, new CounterCopier(context, other));
+        } else {
+            copier = new TableCopier(context)::copy;
+        }
+        TablePass pass = new TablePass(reader.partitioner(), checkpoint, "copy/" + ids);
+        pass.run(title, parallel, report, copier);
+        report.result("%s: copied %s".formatted(table.name(), pass.summary()));
+    }
+
+    /// A read that misses a write would have it repeated, and transactions read a quorum of all data centres.
+    private DefaultConsistencyLevel writeLevel(TableDefinition other, boolean readsTarget) {
+        DefaultConsistencyLevel level = target.consistency();
+        if (other.isTransactional() && level != DefaultConsistencyLevel.ALL) {
+            return DefaultConsistencyLevel.QUORUM;
+        }
+        return readsTarget && !STRONG_LEVELS.contains(level)
+                ? DefaultConsistencyLevel.LOCAL_QUORUM
+                : level;
+    }
+
+    /// A row that still differs after its copy is an error, but does not stop the table.
+    private Parallel.Task<TablePass.Range> rowByRow(TableReader reader, RowCopier copier) {
+        return range ->
+                reader.forEachPage(
+                        range,
+                        page ->
+                                Parallel.forEach(
+                                        page,
+                                        TableCopier.REQUESTS_PER_RANGE,
+                                        row -> {
+                                            String difference = copier.copy(row);
+                                            if (difference != null) {
+                                                range.holdCheckpoint();
+                                                report.error(difference);
+                                            }
+                                        }));
+    }
+
+    private void verify(TableDefinition table, String ids, String title)
+            throws InterruptedException {
+        RowComparison comparison =
+                new RowComparison(table, options.ttlTolerance, options.ignoresWriteTimes);
+        TableReader sourceReader = new TableReader(source, table);
+        TableReader targetReader = new TableReader(target, table);
+        warnOfUntimedColumns(table, sourceReader, source, "only their values are compared");
+        warnOfUntimedColumns(table, targetReader, target, "only their values are compared");
+        Retries retries = new Retries(source.retries().limit(), report::warning);
+        TableVerifier verifier =
+                new TableVerifier(
+                        sourceReader,
+                        targetReader,
+                        retries,
+                        comparison,
+                        options.maxDifferences,
+                        report);
+        TablePass pass = new TablePass(sourceReader.partitioner(), checkpoint, "verify/" + ids);
+        if (sourceReader.partitioner() == targetReader.partitioner()) {
+            pass.run(title, parallel, report, verifier::merge);
+        } else {
+            pass.run(title, parallel, report, range -> verifier.lookUp(range, true));
+            new TablePass(targetReader.partitioner(), checkpoint, "verify-target/" + ids)
+                    .run(title, parallel, report, range -> verifier.lookUp(range, false));
+        }
+        report.result(
+                "%s: compared %s, %s%s"
+                        .formatted(
+                                table.name(),
+                                pass.summary(),
+                                Report.count(verifier.differences(), "difference"),
+                                verifier.hasReachedLimit()
+                                        ? " (stopped at --max-differences)"
+                                        : ""));
+    }
+
+    private void warnOfUntimedColumns(
+            TableDefinition table, TableReader reader, Endpoint cluster, String consequence) {
+        if (!reader.untimedColumns().isEmpty()) {
+            report.warning(
+                    "%s: the %s does not report write times and TTLs of %s; %s"
+                            .formatted(
+                                    table.name(),
+                                    cluster.name(),
+                                    String.join(", ", reader.untimedColumns()),
+                                    consequence));
+        }
+    }
+}

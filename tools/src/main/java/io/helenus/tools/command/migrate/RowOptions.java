@@ -1,0 +1,41 @@
+package io.helenus.tools.command.migrate;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import picocli.CommandLine.Option;
+
+/// The options that say how rows are copied and compared.
+final class RowOptions {
+    @Option(
+            names = "--checkpoint",
+            paramLabel = "FILE",
+            description = "Where to record the progress, for resuming (default: ${DEFAULT-VALUE}).")
+    Path checkpoint = Path.of("helenus-migrate.checkpoint");
+
+    @Option(
+            names = "--assumed-writetime",
+            paramLabel = "MICROSECONDS",
+            description =
+                    "The write time of rows and cells for which the source reports none (default: the start of this run).")
+    long assumedWriteTime = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+
+    @Option(
+            names = "--ignore-writetimes",
+            description = "With --verify, do not compare write times.")
+    boolean ignoresWriteTimes;
+
+    @Option(
+            names = "--ttl-tolerance",
+            paramLabel = "SECONDS",
+            description =
+                    "By how much the expiry times of equal cells may differ (default: ${DEFAULT-VALUE}).")
+    int ttlTolerance = 60;
+
+    @Option(
+            names = "--max-differences",
+            paramLabel = "N",
+            description =
+                    "Stop verifying a table after this many differing rows (default: ${DEFAULT-VALUE}).")
+    int maxDifferences = 100;
+}

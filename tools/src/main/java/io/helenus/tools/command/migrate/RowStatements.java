@@ -1,0 +1,315 @@
+package io.helenus.tools.command.migrate;
+
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import io.helenus.cql.CqlWords;
+import io.helenus.engine.types.UserType;
+import io.helenus.tools.command.migrate.RowImage.Cell;
+import io.helenus.tools.command.migrate.TableDefinition.Column;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Builds the statements that write one static or regular row with its write times and TTLs. Cells that share both go into
+/// one statement. There is one prepared UPDATE for all combinations of columns: the others stay unset, which writes no
+/// tombstone. Any thread.
+final class RowStatements {
+
+    private final TableDefinition table;
+    private final long assumedWriteTime;
+    private final boolean hasWriteIds;
+    private final int usingMarkers;
+
+    /// The position of each column's first bind marker among the assignments of the UPDATE.
+    private final Map<String, Integer> updateSlots = new HashMap<>();
+
+    /// The position of the bind marker of each single-cell column in the INSERT.
+    private final Map<String, Integer> insertSlots = new HashMap<>();
+
+    private final List<Integer> listSlots = new ArrayList<>();
+    private final Map<String, PreparedStatement> listRemovals = new HashMap<>();
+    private final @Nullable PreparedStatement update;
+    private final @Nullable PreparedStatement insert;
+
+    private record Times(long writeTime, int ttl) {}
+
+    private record Group(Times times, List<Cell> cells) {}
+
+    RowStatements(CopyContext context, boolean isStatic) throws InterruptedException {
+        Endpoint target = context.target();
+        table = context.table();
+        assumedWriteTime = context.options().assumedWriteTime;
+        hasWriteIds = context.hasWriteIds();
+        usingMarkers = hasWriteIds ? 3 : 2;
+        String writeId = hasWriteIds ? WriteIds.CLAUSE : "";
+        List<Column> columns = table.columns(isStatic);
+        String where = " WHERE " + table.keyRestrictions(isStatic);
+        List<String> assignments = new ArrayList<>();
+        List<String> inserted =
+                new ArrayList<>(table.primaryKey().stream().map(Column::name).toList());
+        for (Column column : columns) {
+            updateSlots.put(column.name(), assignments.size());
+            assignments.addAll(assignments(column));
+            if (!column.type().isMultiCell()) {
+                insertSlots.put(column.name(), inserted.size());
+                inserted.add(column.name());
+            } else if (!column.isIdempotent()) {
+                listSlots.add(assignments.size() - 1);
+                listRemovals.put(
+                        column.name(),
+                        target.prepare(
+                                "UPDATE %s USING TIMESTAMP ?%s SET %s = %s - ?%s"
+                                        .formatted(
+                                                table.name(),
+                                                writeId,
+                                                column.name(),
+                                                column.name(),
+                                                where)));
+            }
+        }
+        String using = " USING TIMESTAMP ? AND TTL ?" + writeId;
+        update =
+                columns.isEmpty()
+                        ? null
+                        : target.prepare(
+                                "UPDATE %s%s SET %s%s"
+                                        .formatted(
+                                                table.name(),
+                                                using,
+                                                String.join(", ", assignments),
+                                                where));
+        // Only INSERT writes a row marker. Static rows and compact rows with a value
+        // column have none.
+        insert =
+                isStatic || (table.isCompact() && !columns.isEmpty())
+                        ? null
+                        : target.prepare(
+                                "INSERT INTO %s (%s) VALUES (%s)%s"
+                                        .formatted(
+                                                table.name(),
+                                                String.join(", ", inserted),
+                                                Cql.join(inserted, ", ", _ -> "?"),
+                                                using));
+    }
+
+    /// Collections are added to, not replaced: a replacement would also delete elements that dual writes have added.
+    private static List<String> assignments(Column column) {
+        String name = column.name();
+        if (column.type() instanceof UserType type && type.isMultiCell()) {
+            return type.fieldNames().stream()
+                    .map(field -> name + "." + CqlWords.identifier(field) + " = ?")
+                    .toList();
+        }
+        return List.of(column.type().isMultiCell() ? name + " = " + name + " + ?" : name + " = ?");
+    }
+
+    /// @param existing the target's row, which the caller has read if the source's has lists
+    /// @param keptColumns the list columns that stay as they are on the target
+    List<BoundStatement> build(
+            RowImage row, @Nullable RowImage existing, Predicate<Column> keptColumns) {
+        List<Cell> cells =
+                row.cells().stream()
+                        .filter(cell ->
+                                cell.column().isIdempotent() || !keptColumns.test(cell.column()))
+                        .toList();
+        long writeId = hasWriteIds ? firstWriteId(cells, existing) : 0;
+        List<BoundStatement> statements = new ArrayList<>();
+        if (existing != null) {
+            cells.stream()
+                    .map(Cell::column)
+                    .filter(column -> !column.isIdempotent())
+                    .distinct()
+                    .forEach(list -> addListRemoval(list, existing, statements));
+        }
+        long now = System.nanoTime();
+        Times marker = markerTimes(row);
+        List<Cell> inserted = new ArrayList<>();
+        List<Group> groups = group(cells, marker, inserted);
+        if (insert != null && isLive(row, marker, now)) {
+            BoundStatementBuilder builder = withKey(insert.boundStatementBuilder(), 0, row);
+            for (Cell cell : inserted) {
+                builder = builder.setBytesUnsafe(slot(insertSlots, cell), cell.value());
+            }
+            statements.add(
+                    withTimes(
+                                    builder,
+                                    insert.getVariableDefinitions().size() - usingMarkers,
+                                    row,
+                                    marker,
+                                    now,
+                                    writeId)
+                            .build());
+        }
+        for (Group group : groups) {
+            if (isLive(row, group.times(), now)) {
+                statements.add(
+                        withTimes(update(row, group.cells()), 0, row, group.times(), now, writeId)
+                                .build());
+            }
+            writeId += group.cells().size();
+        }
+        return statements;
+    }
+
+    /// The lower half of a write id counts list elements. The upper half differs for each pair of old and new lists, because
+    /// the tombstones of removed elements would shadow new ones with the same ids.
+    private static long firstWriteId(List<Cell> cells, @Nullable RowImage existing) {
+        List<Cell> elements =
+                Stream.concat(
+                                cells.stream(),
+                                existing == null ? Stream.empty() : existing.cells().stream())
+                        .filter(cell -> !cell.column().isIdempotent())
+                        .toList();
+        return elements.isEmpty() ? 0 : WriteIds.of(elements) << Integer.SIZE;
+    }
+
+    /// CQL does not show a row marker. The oldest cell's write time lets any later deletion win, and the longest TTL keeps the
+    /// marker from outliving the cells as an empty row.
+    private Times markerTimes(RowImage row) {
+        long oldest = Long.MAX_VALUE;
+        int longest = -1;
+        for (Cell cell : row.cells()) {
+            if (cell.hasTimes()) {
+                oldest = Math.min(oldest, cell.writeTime());
+                longest = longest == 0 || cell.ttl() == 0 ? 0 : Math.max(longest, cell.ttl());
+            }
+        }
+        return longest < 0
+                ? new Times(assumedWriteTime, table.defaultTtl())
+                : new Times(oldest, longest);
+    }
+
+    /// Groups cells by their times. List elements are appended, so an element never joins a group before its predecessor's.
+    ///
+    /// @param inserted receives the cells that are written together with the row marker
+    private List<Group> group(List<Cell> cells, Times marker, List<Cell> inserted) {
+        List<Group> groups = new ArrayList<>();
+        Map<Times, Integer> latest = new HashMap<>();
+        Cell previous = null;
+        int previousGroup = 0;
+        for (Cell cell : cells) {
+            Times times =
+                    cell.hasTimes()
+                            ? new Times(cell.writeTime(), cell.ttl())
+                            : new Times(assumedWriteTime, marker.ttl());
+            if (insert != null && times.equals(marker) && !cell.column().type().isMultiCell()) {
+                inserted.add(cell);
+                continue;
+            }
+            boolean continuesList =
+                    !cell.column().isIdempotent()
+                            && previous != null
+                            && isSameColumn(previous, cell);
+            int index = latest.getOrDefault(times, -1);
+            if (index < (continuesList ? previousGroup : 0)) {
+                index = groups.size();
+                groups.add(new Group(times, new ArrayList<>()));
+                latest.put(times, index);
+            }
+            groups.get(index).cells().add(cell);
+            previous = cell;
+            previousGroup = index;
+        }
+        return groups;
+    }
+
+    private static boolean isSameColumn(Cell one, Cell other) {
+        return one.column().name().equals(other.column().name());
+    }
+
+    /// Removes elements by value. Deleting the column instead would also shadow the source's older elements.
+    private void addListRemoval(Column list, RowImage existing, List<BoundStatement> statements) {
+        List<Cell> elements = existing.cellsOf(list);
+        if (!elements.isEmpty()) {
+            long newest = elements.stream().mapToLong(Cell::writeTime).max().orElseThrow();
+            long writeTime =
+                    newest == Cell.UNKNOWN
+                            ? ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now())
+                            : newest;
+            BoundStatementBuilder builder =
+                    Objects.requireNonNull(listRemovals.get(list.name())).boundStatementBuilder();
+            statements.add(
+                    withKey(
+                                    withWriteId(builder, 1, 0)
+                                            .setLong(0, writeTime)
+                                            .setBytesUnsafe(
+                                                    usingMarkers - 1, Values.collection(elements)),
+                                    usingMarkers,
+                                    existing)
+                            .build());
+        }
+    }
+
+    private BoundStatementBuilder update(RowImage row, List<Cell> cells) {
+        PreparedStatement prepared = Objects.requireNonNull(update);
+        BoundStatementBuilder builder =
+                withKey(
+                        prepared.boundStatementBuilder(),
+                        prepared.getVariableDefinitions().size() - row.key().size(),
+                        row);
+        // Cassandra 5.0 fails on an unset append, and an empty one has no effect.
+        for (int slot : listSlots) {
+            builder = builder.setBytesUnsafe(usingMarkers + slot, Values.collection(List.of()));
+        }
+        int start = 0;
+        while (start < cells.size()) {
+            Cell cell = cells.get(start);
+            boolean isCollection =
+                    cell.column().type().isMultiCell() && cell.column().type().isCollection();
+            int end = start + 1;
+            while (isCollection && end < cells.size() && isSameColumn(cell, cells.get(end))) {
+                end++;
+            }
+            ByteBuffer value =
+                    isCollection ? Values.collection(cells.subList(start, end)) : cell.value();
+            builder = builder.setBytesUnsafe(usingMarkers + slot(updateSlots, cell), value);
+            start = end;
+        }
+        return builder;
+    }
+
+    private static int slot(Map<String, Integer> slots, Cell cell) {
+        return Objects.requireNonNull(slots.get(cell.column().name())) + cell.field();
+    }
+
+    static BoundStatementBuilder withKey(
+            BoundStatementBuilder unbound, int firstSlot, RowImage row) {
+        BoundStatementBuilder builder = unbound;
+        for (int i = 0; i < row.key().size(); i++) {
+            builder = builder.setBytesUnsafe(firstSlot + i, row.key().get(i));
+        }
+        return builder;
+    }
+
+    private static boolean isLive(RowImage row, Times times, long nowNanos) {
+        return times.ttl() == 0 || row.remainingTtl(times.ttl(), nowNanos) > 0;
+    }
+
+    private BoundStatementBuilder withWriteId(BoundStatementBuilder builder, int slot, long id) {
+        return hasWriteIds ? builder.setBytesUnsafe(slot, WriteIds.encode(id)) : builder;
+    }
+
+    /// An explicit TTL of 0 overrides the table's default.
+    private BoundStatementBuilder withTimes(
+            BoundStatementBuilder builder,
+            int firstSlot,
+            RowImage row,
+            Times times,
+            long nowNanos,
+            long writeId) {
+        return withWriteId(builder, firstSlot + 2, writeId)
+                .setLong(firstSlot, times.writeTime())
+                .setInt(
+                        firstSlot + 1,
+                        times.ttl() == 0 ? 0 : row.remainingTtl(times.ttl(), nowNanos));
+    }
+}

@@ -1,0 +1,269 @@
+package io.helenus.tools.command.migrate;
+
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
+import com.datastax.oss.driver.api.core.cql.BoundStatement;
+import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
+import com.datastax.oss.driver.api.core.cql.PreparedStatement;
+import com.datastax.oss.driver.api.core.cql.Row;
+import com.datastax.oss.driver.api.core.servererrors.InvalidQueryException;
+import com.datastax.oss.driver.api.core.type.DataTypes;
+import io.helenus.engine.types.CqlType;
+import io.helenus.tools.command.migrate.RowImage.Cell;
+import io.helenus.tools.command.migrate.TableDefinition.Column;
+import io.helenus.tools.lib.client.PageReader;
+import io.helenus.tools.lib.client.Retries;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the rows of one table from one cluster, with the write time and TTL of each cell where the server reports them.
+/// Any thread.
+final class TableReader {
+    private final Endpoint cluster;
+    private final TableDefinition table;
+    private final Partitioner partitioner;
+
+    /// The names of the columns that are selected with WRITETIME and TTL.
+    private final Set<String> timedColumns = new HashSet<>();
+
+    private final List<String> untimedColumns = new ArrayList<>();
+    private final PreparedStatement scan;
+    private final PreparedStatement regularLookup;
+    private final PreparedStatement staticLookup;
+
+    /// @param table the source's definition, so that both sides select the same columns
+    TableReader(Endpoint cluster, TableDefinition table) throws InterruptedException {
+        this.cluster = cluster;
+        this.table = table;
+        partitioner = cluster.partitioner();
+        String token = "token(" + Cql.join(table.partitionKey(), ", ", Column::name) + ")";
+        StringJoiner selectors =
+                new StringJoiner(", ", "SELECT ", " FROM " + table.name() + " WHERE ");
+        selectors.add(token).add(Cql.join(table.primaryKey(), ", ", Column::name));
+        for (Column column :
+                Stream.concat(table.statics().stream(), table.regulars().stream()).toList()) {
+            selectors.add(column.name());
+            if (reportsTimes(column)) {
+                timedColumns.add(column.name());
+                selectors.add(timeSelectors(column));
+            } else if (!column.type().isCounter()) {
+                untimedColumns.add(column.name());
+            }
+        }
+        scan = cluster.prepare(selectors + token + " > ? AND " + token + " <= ?");
+        regularLookup = cluster.prepare(selectors + table.keyRestrictions(false));
+        staticLookup = cluster.prepare(selectors + table.keyRestrictions(true) + " LIMIT 1");
+    }
+
+    private static String timeSelectors(Column column) {
+        return "writetime(%s), ttl(%s)".formatted(column.name(), column.name());
+    }
+
+    /// Asks the server rather than its version number. Cassandra has the times of elements and fields since 5.0, and some older
+    /// releases also reject frozen collections, or return a single meaningless value for a non-frozen user-defined type.
+    private boolean reportsTimes(Column column) throws InterruptedException {
+        CqlType type = column.type();
+        if (!type.isCollection() && !type.isMultiCell()) {
+            return !type.isCounter();
+        }
+        try {
+            PreparedStatement probe =
+                    cluster.prepare(
+                            "SELECT %s FROM %s".formatted(timeSelectors(column), table.name()));
+            return type.isMultiCell()
+                    != probe.getResultSetDefinitions().get(0).getType().equals(DataTypes.BIGINT);
+        } catch (InvalidQueryException _) {
+            return false;
+        }
+    }
+
+    /// The columns, other than counters, whose write times and TTLs the server does not report.
+    List<String> untimedColumns() {
+        return untimedColumns;
+    }
+
+    Partitioner partitioner() {
+        return partitioner;
+    }
+
+    /// Reads the current state of a row, without retries.
+    ///
+    /// @return null if it does not exist
+    @Nullable RowImage lookup(RowImage like) throws InterruptedException {
+        BoundStatementBuilder builder =
+                (like.isStatic() ? staticLookup : regularLookup).boundStatementBuilder();
+        for (int i = 0; i < like.key().size(); i++) {
+            builder = builder.setBytesUnsafe(i, like.key().get(i));
+        }
+        AsyncResultSet result =
+                Retries.executeOnce(
+                        cluster.session(),
+                        builder.setConsistencyLevel(cluster.consistency())
+                                .setIdempotence(true)
+                                .build());
+        List<RowImage> rows = new ArrayList<>();
+        for (Row row : result.currentPage()) {
+            RowImage image = decode(row, like.isStatic(), System.nanoTime());
+            if (image != null) {
+                rows.add(image);
+            }
+        }
+        return rows.isEmpty() ? null : joinSiblings(rows).getFirst();
+    }
+
+    /// The versions of a row are adjacent result rows, and a page never splits them.
+    private List<RowImage> joinSiblings(List<RowImage> results) {
+        if (!table.keepsSiblings()) {
+            return results;
+        }
+        List<RowImage> rows = new ArrayList<>();
+        RowComparison keys = new RowComparison(table, 0, false);
+        int start = 0;
+        for (int end = 1; end <= results.size(); end++) {
+            if (end == results.size()
+                    || keys.compareKeys(results.get(start), results.get(end)) != 0) {
+                rows.add(RowImage.ofSiblings(results.subList(start, end)));
+                start = end;
+            }
+        }
+        return rows;
+    }
+
+    /// @return null if the result has no such row: the static columns are null, or the partition has nothing else
+    private @Nullable RowImage decode(Row row, boolean isStatic, long readNanos) {
+        int keySize =
+                isStatic
+                        ? table.partitionKey().size()
+                        : table.partitionKey().size() + table.clustering().size();
+        List<ByteBuffer> key = new ArrayList<>(keySize);
+        for (int i = 0; i < keySize; i++) {
+            ByteBuffer component = row.getBytesUnsafe(1 + i);
+            if (component == null && table.isCompact()) {
+                throw new MigrationException(
+                        "a row of the compact table has an incomplete clustering key, which cannot be copied");
+            }
+            if (component == null) {
+                return null;
+            }
+            key.add(component);
+        }
+        int index = 1 + table.partitionKey().size() + table.clustering().size();
+        if (!isStatic) {
+            for (Column column : table.statics()) {
+                index += width(column);
+            }
+        }
+        List<Cell> cells = new ArrayList<>();
+        for (Column column : table.columns(isStatic)) {
+            addCells(row, index, column, cells);
+            index += width(column);
+        }
+        BigInteger token =
+                new BigInteger(Values.bytes(Objects.requireNonNull(row.getBytesUnsafe(0))));
+        return isStatic && cells.isEmpty()
+                ? null
+                : new RowImage(isStatic, token, key, cells, readNanos);
+    }
+
+    private int width(Column column) {
+        return timedColumns.contains(column.name()) ? 3 : 1;
+    }
+
+    private void addCells(Row row, int index, Column column, List<Cell> cells) {
+        ByteBuffer value = row.getBytesUnsafe(index);
+        if (value == null) {
+            return;
+        }
+        boolean isTimed = timedColumns.contains(column.name());
+        ByteBuffer writeTime = isTimed ? row.getBytesUnsafe(index + 1) : null;
+        ByteBuffer ttl = isTimed ? row.getBytesUnsafe(index + 2) : null;
+        if (column.type().isMultiCell()) {
+            Values.split(column, value, writeTime, ttl, cells);
+        } else {
+            cells.add(
+                    new Cell(column, 0, null, value, Values.writeTime(writeTime), Values.ttl(ttl)));
+        }
+    }
+
+    /// Scans a range, and records the progress after each page.
+    void forEachPage(TablePass.Range range, Parallel.Task<List<RowImage>> task)
+            throws InterruptedException {
+        Scan pages = scan(range.start(), range.end());
+        for (List<RowImage> page = pages.nextPage();
+                !page.isEmpty() && !range.isCancelled();
+                page = pages.nextPage()) {
+            task.run(page);
+            range.processed(page);
+        }
+    }
+
+    /// Scans the tokens above `start`, up to and including `end`.
+    Scan scan(BigInteger start, BigInteger end) {
+        return new Scan(
+                scan.bind()
+                        .setBytesUnsafe(0, partitioner.serialize(start))
+                        .setBytesUnsafe(1, partitioner.serialize(end)));
+    }
+
+    /// A throttled scan of one token range. A partition's static row comes once, before its regular rows. One thread.
+    final class Scan {
+        private @Nullable BoundStatement next;
+        private List<ByteBuffer> lastStaticKey = List.of();
+
+        private Scan(BoundStatement statement) {
+            next =
+                    statement.setPageSize(
+                            Math.min(PageReader.FIRST_PAGE_ROWS, cluster.maxPageRows()));
+        }
+
+        /// @return empty at the end of the range
+        List<RowImage> nextPage() throws InterruptedException {
+            List<RowImage> rows = new ArrayList<>();
+            for (BoundStatement statement = next;
+                    statement != null && rows.isEmpty();
+                    statement = next) {
+                cluster.throttle().await();
+                long requestNanos = System.nanoTime();
+                AsyncResultSet page = cluster.pages().next(cluster.session(), statement);
+                int count = page.remaining();
+                long bytes = decodePage(page, rows);
+                cluster.throttle().charge(count, bytes, System.nanoTime() - requestNanos);
+                ByteBuffer state = page.getExecutionInfo().getPagingState();
+                int pageRows =
+                        Math.min(
+                                cluster.maxPageRows(), PageReader.nextPageRows(page, count, bytes));
+                next = state == null ? null : statement.setPagingState(state).setPageSize(pageRows);
+            }
+            return joinSiblings(rows);
+        }
+
+        /// @return the size of the response's values
+        private long decodePage(AsyncResultSet page, List<RowImage> rows) {
+            long readNanos = System.nanoTime();
+            long bytes = 0;
+            for (Row row : page.currentPage()) {
+                RowImage statics = table.statics().isEmpty() ? null : decode(row, true, readNanos);
+                if (statics != null && !statics.key().equals(lastStaticKey)) {
+                    lastStaticKey = statics.key();
+                    rows.add(statics);
+                }
+                RowImage regular = decode(row, false, readNanos);
+                if (regular != null) {
+                    rows.add(regular);
+                }
+                for (int i = 0; i < row.size(); i++) {
+                    ByteBuffer value = row.getBytesUnsafe(i);
+                    bytes += value == null ? 0 : value.remaining();
+                }
+            }
+            return bytes;
+        }
+    }
+}

@@ -1,0 +1,41 @@
+/// `helenus migrate`: copies or compares two running clusters over CQL. Either may be Cassandra, ScyllaDB or Helenus.
+/// [io.helenus.tools.command.migrate.MigrateCommand] is the entry point, and `tools/MIGRATION.md` is the manual.
+///
+/// | part   | reads                                     | copies and compares                                |
+/// |--------|-------------------------------------------|----------------------------------------------------|
+/// | schema | [ClusterSchema], [SchemaParser]           | [SchemaMigration]                                  |
+/// | roles  | [RoleReader]                              | [RoleMigration]                                    |
+/// | rows   | [TableReader], into a [RowImage] per row  | [RowMigration], with [TableCopier] and [TableVerifier] |
+///
+/// Values stay in their wire encoding. All code blocks: the calling thread runs the parts and the tables in order, and a
+/// [TablePass] starts a virtual thread for each token range in progress. Each of those holds one page at a time, and has at
+/// most [TableCopier#REQUESTS_PER_RANGE] requests in flight.
+///
+/// # Repeating work is safe
+///
+/// A resumed run repeats the pages since the last checkpoint, a retry repeats a write that may have been applied, and a write
+/// that has timed out can still be applied at any later time. Most cells are idempotent because they keep their write time.
+/// Counters, list elements and siblings are not. The target's row is read first, at a quorum, and only the difference is written:
+///
+/// | data     | copied by       | to Helenus, with [WriteIds]                | to other servers                              |
+/// |----------|-----------------|--------------------------------------------|-----------------------------------------------|
+/// | counters | [CounterCopier] | one shard that each write replaces         | an increment, by [CopyContext#writeOnce]      |
+/// | lists    | [TableCopier]   | element ids from a hash of the list        | an append, by [CopyContext#writeOnce]         |
+/// | siblings | [SiblingCopier] | a dot from a hash of the version           | refused                                       |
+///
+/// Removing the elements of a list that differs is never idempotent.
+///
+/// # Checkpoint file
+///
+/// Text, replaced atomically. `FILE.lock` is locked while a run uses it.
+///
+/// | line      | content                                                                                          |
+/// |-----------|--------------------------------------------------------------------------------------------------|
+/// | first     | `helenus migrate checkpoint 1`                                                                   |
+/// | the other | `PASS/SOURCE_TABLE_ID/TARGET_TABLE_ID`, then for each of the 64 ranges its highest complete token |
+///
+/// `PASS` is `copy`, `verify`, or `verify-target` for the scan of a target with another partitioner.
+@NullMarked
+package io.helenus.tools.command.migrate;
+
+import org.jspecify.annotations.NullMarked;

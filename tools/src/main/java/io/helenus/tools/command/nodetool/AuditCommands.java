@@ -1,0 +1,151 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// Commands about the audit log.
+final class AuditCommands {
+    private static final String PATH = "/v1/audit-log";
+
+    private AuditCommands() {}
+
+    /// `enableauditlog`
+    @Command(
+            name = "enableauditlog",
+            description =
+                    "Enable the audit log or change its options, until the next restart. An option that is"
+                            + " left out keeps its value; lists are separated by commas, and '' is the empty list.")
+    static final class EnableAuditLog extends NodeAction {
+        private final Json.Members parameters = Json.object();
+
+        @Option(
+                names = "--included-keyspaces",
+                paramLabel = "LIST",
+                description = "Record only these keyspaces.")
+        private @Nullable String includedKeyspaces;
+
+        @Option(
+                names = "--excluded-keyspaces",
+                paramLabel = "LIST",
+                description = "Do not record these keyspaces.")
+        private @Nullable String excludedKeyspaces;
+
+        @Option(
+                names = "--included-categories",
+                paramLabel = "LIST",
+                description =
+                        "Record only these of QUERY, DML, DDL, DCL, OTHER, AUTH, ERROR, PREPARE and ADMIN.")
+        private @Nullable String includedCategories;
+
+        @Option(
+                names = "--excluded-categories",
+                paramLabel = "LIST",
+                description = "Do not record these categories.")
+        private @Nullable String excludedCategories;
+
+        @Option(
+                names = "--included-users",
+                paramLabel = "LIST",
+                description = "Record only these roles.")
+        private @Nullable String includedUsers;
+
+        @Option(
+                names = "--excluded-users",
+                paramLabel = "LIST",
+                description = "Do not record these roles.")
+        private @Nullable String excludedUsers;
+
+        @Option(
+                names = "--roll-cycle",
+                paramLabel = "CYCLE",
+                description = "How often a new file begins: MINUTELY, HOURLY or DAILY.")
+        private @Nullable String rollCycle;
+
+        @Option(
+                names = "--blocking",
+                paramLabel = "true|false",
+                description =
+                        "When the queue is full, delay requests rather than drop their records.")
+        private @Nullable String blocking;
+
+        @Option(
+                names = "--max-queue-weight",
+                paramLabel = "BYTES",
+                description = "Memory for records that are not written yet.")
+        private @Nullable String queueWeight;
+
+        @Option(
+                names = "--max-log-size",
+                paramLabel = "BYTES",
+                description = "Size of all files, above which the oldest are deleted.")
+        private @Nullable String logSize;
+
+        @Option(
+                names = "--logger",
+                paramLabel = "NAME",
+                description = "FileAuditLogger or BinAuditLogger; both write JSON lines.")
+        private String logger = "FileAuditLogger";
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            if (!logger.matches("(org\\.apache\\.cassandra\\.audit\\.)?(File|Bin)AuditLogger")) {
+                throw usage(
+                        "--logger is '%s', must be FileAuditLogger or BinAuditLogger"
+                                .formatted(logger));
+            }
+            put("included_keyspaces", includedKeyspaces);
+            put("excluded_keyspaces", excludedKeyspaces);
+            put("included_categories", includedCategories);
+            put("excluded_categories", excludedCategories);
+            put("included_users", includedUsers);
+            put("excluded_users", excludedUsers);
+            put("roll_cycle", rollCycle);
+            put("block", blocking);
+            put("max_queue_weight", queueWeight);
+            put("max_log_size", logSize);
+            return node.post(PATH + "/enable", parameters);
+        }
+
+        private void put(String name, @Nullable String value) {
+            if (value != null) {
+                parameters.put(name, value);
+            }
+        }
+    }
+
+    /// `disableauditlog`
+    @Command(
+            name = "disableauditlog",
+            description = "Disable the audit log until the next restart.")
+    static final class DisableAuditLog extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post(PATH + "/disable", Json.object());
+        }
+    }
+
+    /// `getauditlog`
+    @Command(name = "getauditlog", description = "Print the options of the audit log.")
+    static final class GetAuditLog extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get(PATH);
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            TextTable table = new TextTable(" ");
+            answer.values()
+                    .forEach((name, value) ->
+                            table.row(
+                                    name,
+                                    value instanceof Json.Items
+                                            ? String.join(",", answer.texts(name))
+                                            : answer.text(name)));
+            table.print(out);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Commands that change who is in the cluster.
+final class MembershipCommands {
+    private static final String NO_REMOVAL = "RemovalStatus: No token removals in process.";
+
+    private MembershipCommands() {}
+
+    /// `decommission`
+    @Command(
+            name = "decommission",
+            description = "Stream this node's data to the new replicas and leave the cluster.")
+    static final class Decommission extends NodeAction {
+        @Option(
+                names = {"-f", "--force"},
+                description =
+                        "Proceed even if fewer nodes remain than a keyspace's replication factor.")
+        private boolean isForced;
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/decommission", Json.object().put("force", isForced));
+        }
+    }
+
+    /// `removenode`
+    @Command(
+            name = "removenode",
+            description = "Remove a dead node from the cluster and re-replicate its token ranges.")
+    static final class RemoveNode extends NodeAction {
+        @Parameters(
+                index = "0",
+                paramLabel = "HOST_ID|status|force|abort",
+                description =
+                        "The host id of the node to remove, as shown by `status`. Or, for the removal in"
+                                + " progress: print its status, force it to finish without streaming, or abort it.")
+        private String argument = "";
+
+        @Parameters(
+                index = "1",
+                arity = "0..1",
+                paramLabel = "HOST_ID",
+                description = "After `abort`: the node whose removal is aborted.")
+        private @Nullable String aborted;
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            if (aborted != null && !argument.equals("abort")) {
+                throw usage("only one node can be removed at a time");
+            }
+            return switch (argument) {
+                case "status" -> node.get("/v1/operations");
+                case "force" -> node.post("/v1/removenode/force", Json.object());
+                case "abort" -> TopologyCommands.abort(node, "removal", aborted);
+                default -> node.post("/v1/removenode", Json.object().put("host_id", argument));
+            };
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            switch (argument) {
+                case "status" -> out.println(status(answer));
+                case "force" ->
+                        out.println(
+                                answer.get("removed") instanceof Json.Text(String hostId)
+                                        ? "Removed node %s. %s"
+                                                .formatted(hostId, TopologyCommands.REPAIR_ADVICE)
+                                        : NO_REMOVAL);
+                case "abort" ->
+                        out.println("Aborted the removal of node " + answer.text("aborted"));
+                default -> {}
+            }
+        }
+
+        private static String status(Json.Members answer) {
+            for (Json.Members operation : answer.objects("operations")) {
+                if (operation.text("operation").equals("removal")) {
+                    return "RemovalStatus: Removing node %s (%s): %s. Waiting for replication confirmation from [%s]."
+                            .formatted(
+                                    operation.text("host_id"),
+                                    operation.text("address"),
+                                    operation.text("phase"),
+                                    String.join(",", operation.texts("receivers")));
+                }
+            }
+            return NO_REMOVAL;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.util.Map;
+import picocli.CommandLine.Command;
+
+/// Messages between nodes, as Cassandra's nodetool shows them.
+final class MessageCommands {
+    /// What Cassandra calls the requests that it has, too; dashboards look for these names.
+    private static final Map<String, String> CASSANDRA =
+            Map.of(
+                    "READ", "READ_REQ",
+                    "WRITE", "MUTATION_REQ",
+                    "COUNTER", "COUNTER_MUTATION_REQ",
+                    "TRUNCATE", "TRUNCATE_REQ");
+
+    private MessageCommands() {}
+
+    /// Prints how many messages of each kind were dropped.
+    ///
+    /// @param messages answer of `/v1/messages`
+    static void printDropped(Json.Members messages, PrintWriter out) {
+        TextTable table = new TextTable(" ").row("Message type", "Dropped");
+        dropped(messages).values().forEach((name, count) -> table.row(name, count.text()));
+        table.print(out);
+    }
+
+    /// The number of dropped messages, by Cassandra's name of their type.
+    static Json.Members dropped(Json.Members messages) {
+        Json.Members counts = Json.object();
+        for (Json.Members verb : messages.objects("verbs")) {
+            String name = verb.text("name");
+            counts.put(CASSANDRA.getOrDefault(name, name), verb.whole("dropped"));
+        }
+        return counts;
+    }
+
+    /// `netstats`
+    @Command(
+            name = "netstats",
+            description = "Print the progress of streaming, and internode message counts.")
+    static final class NetStats extends NodeAction {
+        private static final String LINE = "%-25s%10s%10s%15s%10s";
+        private static final Map<String, String> POOLS =
+                Map.of(
+                        "large",
+                        "Large messages",
+                        "small",
+                        "Small messages",
+                        "urgent",
+                        "Gossip messages");
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return StreamReport.withLocal(node.get("/v1/messages"), node);
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            out.println("Mode: " + answer.text("mode"));
+            StreamReport.printLocal(answer, out);
+            out.println(LINE.formatted("Pool Name", "Active", "Pending", "Completed", "Dropped"));
+            for (String lane : new String[] {"large", "small", "urgent"}) {
+                long pending = 0;
+                long sent = 0;
+                long dropped = 0;
+                for (Json.Members peer : answer.objects("peers")) {
+                    for (Json.Members counted : peer.objects("lanes")) {
+                        if (counted.text("name").equals(lane)) {
+                            pending += counted.whole("queued");
+                            sent += counted.whole("sent");
+                            dropped += dropped(counted.object("dropped"));
+                        }
+                    }
+                }
+                out.println(LINE.formatted(POOLS.get(lane), "n/a", pending, sent, dropped));
+            }
+        }
+
+        private static long dropped(Json.Members reasons) {
+            long sum = 0;
+            for (String reason : reasons.values().keySet()) {
+                sum += reasons.whole(reason);
+            }
+            return sum;
+        }
+    }
+}

@@ -1,0 +1,310 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Commands about what requests cost. Columns and units are those of Cassandra's nodetool.
+final class MetricsCommands {
+    /// Names of lines, and the members of a histogram.
+    private static final Map<String, String> LINES = lines();
+
+    private MetricsCommands() {}
+
+    private static Map<String, String> lines() {
+        Map<String, String> lines = new LinkedHashMap<>();
+        for (String percent : List.of("50", "75", "95", "98", "99")) {
+            lines.put(percent + "%", "p" + percent);
+        }
+        lines.put("Min", "min");
+        lines.put("Max", "max");
+        return lines;
+    }
+
+    /// `proxyhistograms`
+    @Command(name = "proxyhistograms", description = "Print recent coordinator latency histograms.")
+    static final class ProxyHistograms extends NodeAction {
+        private static final String TITLES = "%-10s%19s%19s%19s%19s%19s%19s";
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get("/v1/histograms");
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            out.println("proxy histograms");
+            out.println(
+                    TITLES.formatted(
+                            "Percentile",
+                            "Read Latency",
+                            "Write Latency",
+                            "Range Latency",
+                            "CAS Read Latency",
+                            "CAS Write Latency",
+                            "View Write Latency"));
+            String unit = "(micros)";
+            out.println(TITLES.formatted("", unit, unit, unit, unit, unit, unit));
+            // Serial reads are like others, and there are no materialized views.
+            LINES.forEach((line, member) ->
+                    out.println(
+                            String.format(
+                                    Locale.ROOT,
+                                    "%-10s%19.2f%19.2f%19.2f%19.2f%19.2f%19.2f",
+                                    line,
+                                    value(answer, "read_latency", member),
+                                    value(answer, "write_latency", member),
+                                    value(answer, "range_latency", member),
+                                    0.0,
+                                    value(answer, "cas_write_latency", member),
+                                    0.0)));
+            out.println();
+        }
+    }
+
+    private static double value(Json.Members answer, String histogram, String member) {
+        return answer.object(histogram).whole(member);
+    }
+
+    /// `tablehistograms`
+    @Command(
+            name = "tablehistograms",
+            aliases = "cfhistograms",
+            description = {
+                "Print a table's recent latency and SSTables-per-read histograms.",
+                "For partition sizes, only the maximum is available."
+            })
+    static final class TableHistograms extends NodeAction {
+        @Parameters(
+                arity = "1..2",
+                paramLabel = "KEYSPACE TABLE|KEYSPACE.TABLE",
+                description = "The table.")
+        private List<String> names = List.of();
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            List<String> parts =
+                    names.size() == 1 ? List.of(names.getFirst().split("\\.", 2)) : names;
+            if (parts.size() != 2) {
+                throw usage("tablehistograms requires keyspace and table name arguments");
+            }
+            return node.get(
+                    "/v1/tables/histograms",
+                    Map.of("keyspace", parts.get(0), "table", parts.get(1)));
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            String titles = "%-10s%18s%18s%18s%18s%18s";
+            out.println(
+                    "%s/%s histograms".formatted(answer.text("keyspace"), answer.text("table")));
+            out.println(
+                    titles.formatted(
+                            "Percentile",
+                            "Read Latency",
+                            "Write Latency",
+                            "SSTables",
+                            "Partition Size",
+                            "Cell Count"));
+            out.println(titles.formatted("", "(micros)", "(micros)", "", "(bytes)", ""));
+            ToDoubleFunction<String> sizes =
+                    member ->
+                            member.equals("max")
+                                    ? answer.whole("partition_maximum_bytes")
+                                    : Double.NaN;
+            LINES.forEach((line, member) ->
+                    out.println(
+                            String.format(
+                                    Locale.ROOT,
+                                    "%-10s%18.2f%18.2f%18.2f%18.2f%18.2f",
+                                    line,
+                                    value(answer, "read_latency", member),
+                                    value(answer, "write_latency", member),
+                                    value(answer, "sstables_per_read", member),
+                                    sizes.applyAsDouble(member),
+                                    Double.NaN)));
+            out.println();
+        }
+    }
+
+    /// `tpstats`
+    @Command(name = "tpstats", description = "Print thread pool statistics and dropped messages.")
+    static final class TpStats extends FormattedAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get("/v1/pools").put("messages", node.get("/v1/messages"));
+        }
+
+        @Override
+        Json.Members document(Json.Members answer) {
+            Json.Members pools = Json.object();
+            for (Json.Members pool : answer.objects("pools")) {
+                pools.put(
+                        pool.text("name"),
+                        Json.object()
+                                .put("ActiveTasks", pool.whole("active"))
+                                .put("PendingTasks", pool.whole("pending"))
+                                .put("CompletedTasks", pool.whole("completed"))
+                                .put("CurrentlyBlockedTasks", 0)
+                                .put("TotalBlockedTasks", 0));
+            }
+            return Json.object()
+                    .put("ThreadPools", pools)
+                    .put("DroppedMessage", MessageCommands.dropped(answer.object("messages")));
+        }
+
+        @Override
+        void printText(Json.Members answer, PrintWriter out) {
+            TextTable table =
+                    new TextTable(" ")
+                            .row(
+                                    "Pool Name",
+                                    "Active",
+                                    "Pending",
+                                    "Completed",
+                                    "Blocked",
+                                    "All time blocked");
+            for (Json.Members pool : answer.objects("pools")) {
+                // Whoever finds no room in a pool is not read from, so nothing is blocked in it.
+                table.row(
+                        pool.text("name"),
+                        pool.text("active"),
+                        pool.text("pending"),
+                        pool.text("completed"),
+                        "0",
+                        "0");
+            }
+            table.print(out);
+            out.println();
+            MessageCommands.printDropped(answer.object("messages"), out);
+        }
+    }
+
+    /// `toppartitions`
+    @Command(
+            name = "toppartitions",
+            aliases = "profileload",
+            description = {
+                "Sample requests, then print the most active partitions.",
+                "Arguments: [KEYSPACE TABLE] [DURATION], the duration in milliseconds (default: 10000)."
+            })
+    static final class TopPartitions extends NodeAction {
+        @Parameters(arity = "0..3", paramLabel = "KEYSPACE TABLE DURATION")
+        private List<String> arguments = List.of();
+
+        @Option(
+                names = "-k",
+                paramLabel = "N",
+                defaultValue = "10",
+                description = "Partitions to list (default: ${DEFAULT-VALUE}).")
+        private int top = 10;
+
+        @Option(
+                names = "-s",
+                paramLabel = "N",
+                defaultValue = "256",
+                description =
+                        "Capacity of the sampler; larger is more accurate (default: ${DEFAULT-VALUE}).")
+        private int capacity = 256;
+
+        @Option(
+                names = "-a",
+                paramLabel = "SAMPLERS",
+                description =
+                        "Samplers, from "
+                                + "READS,WRITES,LOCAL_READ_TIME,READ_ROW_COUNT,READ_TOMBSTONE_COUNT,READ_SSTABLE_COUNT,WRITE_SIZE"
+                                + " (default: all).")
+        private @Nullable String samplers;
+
+        /// How a sampler is shown.
+        private enum Shown {
+            READS("Frequency of reads by partition", "Count"),
+            WRITES("Frequency of writes by partition", "Count"),
+            LOCAL_READ_TIME("Longest read query times", "Microseconds"),
+            READ_ROW_COUNT("Partitions read with the most rows", "Rows"),
+            READ_TOMBSTONE_COUNT("Partitions read with the most tombstones", "Tombstones"),
+            READ_SSTABLE_COUNT("Partitions read with the most sstables", "SSTables"),
+            WRITE_SIZE("Max mutation size by partition", "Bytes"),
+            CAS_CONTENTIONS("Frequency of CAS contention by partition", "Count");
+
+            private final String title;
+            private final String value;
+
+            Shown(String title, String value) {
+                this.title = title;
+                this.value = value;
+            }
+        }
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            Map<String, String> parameters = new LinkedHashMap<>();
+            boolean hasTable = arguments.size() >= 2;
+            if (hasTable) {
+                parameters.put("keyspace", arguments.get(0));
+                parameters.put("table", arguments.get(1));
+            }
+            if (arguments.size() % 2 == 1) {
+                String duration = arguments.getLast();
+                if (!duration.matches("[0-9]{1,9}")) {
+                    throw usage(
+                            "'%s' is not a duration in milliseconds; a keyspace needs a table"
+                                    .formatted(duration));
+                }
+                parameters.put("duration_ms", duration);
+            }
+            parameters.put("top", Integer.toString(top));
+            parameters.put("capacity", Integer.toString(Math.max(top, capacity)));
+            if (samplers != null) {
+                parameters.put("samplers", samplers);
+            }
+            return node.get("/v1/toppartitions", parameters);
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            Json.Members ranked = answer.object("samplers");
+            for (Shown shown : Shown.values()) {
+                String member = shown.name().toLowerCase(Locale.ROOT);
+                if (ranked.get(member) != null) {
+                    print(shown, ranked.objects(member), out);
+                }
+            }
+        }
+
+        private static void print(Shown shown, List<Json.Members> rows, PrintWriter out) {
+            out.println(shown.title + ":");
+            if (rows.isEmpty()) {
+                out.println("   Nothing recorded during sampling period...");
+                out.println();
+                return;
+            }
+            boolean counts = shown.value.equals("Count");
+            TextTable table = new TextTable(" ");
+            if (counts) {
+                table.row("  ", "Table", "Partition", shown.value, "+/-");
+            } else {
+                table.row("  ", "Table", "Partition", shown.value);
+            }
+            for (Json.Members row : rows) {
+                String name = row.text("table");
+                String key = row.text("partition");
+                if (counts) {
+                    table.row("  ", name, key, row.text("value"), row.text("error"));
+                } else {
+                    table.row("  ", name, key, row.text("value"));
+                }
+            }
+            table.print(out);
+            out.println();
+        }
+    }
+}

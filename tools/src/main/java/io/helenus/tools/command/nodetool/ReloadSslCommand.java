@@ -1,0 +1,27 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import picocli.CommandLine.Command;
+
+/// `reloadssl`
+@Command(name = "reloadssl", description = "Reload the TLS keystores and truststores now.")
+final class ReloadSslCommand extends NodeAction {
+    @Override
+    Json.Members ask(AdminClient node) throws AdminFailure {
+        return node.post("/v1/tls/reload", Json.object());
+    }
+
+    @Override
+    void print(Json.Members answer, PrintWriter out) {
+        Json.Members sections = answer.object("valid_until");
+        if (sections.values().isEmpty()) {
+            out.println("TLS is not enabled on this node.");
+        }
+        for (String name : sections.values().keySet()) {
+            out.println(
+                    "Reloaded %s; the certificate is valid until %s."
+                            .formatted(name, sections.text(name)));
+        }
+    }
+}

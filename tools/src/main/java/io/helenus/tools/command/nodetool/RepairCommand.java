@@ -1,0 +1,176 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/// `repair`
+@Command(
+        name = "repair",
+        description =
+                "Run anti-entropy repair on this node's token ranges now. Nodes also repair automatically.")
+final class RepairCommand extends CompactionCommands.OfTables {
+    @Spec private CommandSpec command = CommandSpec.create();
+
+    @Option(
+            names = {"-pr", "--partitioner-range"},
+            description =
+                    "Repair only the node's primary ranges. Run it on every node to repair each range once.")
+    private boolean isPrimaryOnly;
+
+    @Option(
+            names = {"-full", "--full"},
+            description = "Read all rows, not only those that have changed since the last repair.")
+    private boolean isFull;
+
+    @Option(
+            names = {"-st", "--start-token"},
+            paramLabel = "TOKEN",
+            description = "Repair only the tokens after this one.")
+    private @Nullable String startToken;
+
+    @Option(
+            names = {"-et", "--end-token"},
+            paramLabel = "TOKEN",
+            description = "Repair only the tokens up to and including this one.")
+    private @Nullable String endToken;
+
+    @Option(
+            names = {"-dc", "--in-dc"},
+            paramLabel = "DATACENTER",
+            split = ",",
+            description =
+                    "Compare only the replicas in these data centers, which must include this node's.")
+    private List<String> datacenters = new ArrayList<>();
+
+    @Option(
+            names = {"-local", "--in-local-dc"},
+            description = "Compare only the replicas in this node's data center.")
+    private boolean isLocal;
+
+    @Option(
+            names = {"-j", "--job-threads"},
+            paramLabel = "N",
+            description = "Repair this many segments at a time, from 1 (the default) to 4.")
+    private @Nullable Integer threads;
+
+    @Option(
+            names = {"-prv", "--preview"},
+            description = "Count the differences and change nothing.")
+    private boolean isPreview;
+
+    @Option(
+            names = "--cancel",
+            description = "Cancel the repairs that this command has started on the node.")
+    private boolean isCancel;
+
+    @Override
+    Json.Members ask(AdminClient node) throws AdminFailure {
+        if (isCancel) {
+            if (!request().values().isEmpty()) {
+                throw usage("--cancel takes no keyspace and no other option");
+            }
+            return node.post("/v1/repair/cancel", Json.object());
+        }
+        Json.Members job = start(node);
+        while (isRunning(job)) {
+            job = await(node, job.whole("id"));
+            if (isRunning(job)) {
+                PrintWriter err = command.commandLine().getErr();
+                err.printf("Repair %d: %s%n", job.whole("id"), RepairStatusCommands.progress(job));
+                err.flush();
+            }
+        }
+        return job;
+    }
+
+    private Json.Members start(AdminClient node) throws AdminFailure {
+        try {
+            return node.post("/v1/repair", request().put("background", true));
+        } catch (AdminFailure e) {
+            if (!String.valueOf(e.getMessage()).startsWith("unknown parameter")) {
+                throw e;
+            }
+            isFull = false; // an earlier release, which always reads all rows and reports no
+            // progress
+            return node.post("/v1/repair", request());
+        }
+    }
+
+    private static Json.Members await(AdminClient node, long id) throws AdminFailure {
+        try {
+            return node.post("/v1/repair/await", Json.object().put("id", id));
+        } catch (AdminFailure e) {
+            String message = String.valueOf(e.getMessage());
+            throw message.startsWith("Repair ")
+                    ? e
+                    : new AdminFailure(
+                            "%s%nRepair %d continues, also after a restart of the node: see 'repairstatus'"
+                                    .formatted(message, id));
+        }
+    }
+
+    private static boolean isRunning(Json.Members job) {
+        return job.get("state") != null && job.text("state").equals("running");
+    }
+
+    private Json.Members request() {
+        Json.Members body = body();
+        putIf(isPrimaryOnly, "primary", body);
+        putIf(isFull, "full", body);
+        putIf(isLocal, "local", body);
+        putIf(isPreview, "preview", body);
+        if (startToken != null) {
+            body.put("start_token", startToken);
+        }
+        if (endToken != null) {
+            body.put("end_token", endToken);
+        }
+        if (!datacenters.isEmpty()) {
+            body.putTexts("datacenters", datacenters);
+        }
+        if (threads != null) {
+            body.put("threads", threads.longValue());
+        }
+        return body;
+    }
+
+    private static void putIf(boolean isSet, String name, Json.Members body) {
+        if (isSet) {
+            body.put(name, true);
+        }
+    }
+
+    @Override
+    void print(Json.Members answer, PrintWriter out) {
+        if (isCancel) {
+            out.printf("Cancelled %d repairs.%n", answer.whole("cancelled"));
+        } else if (answer.whole("tables") == 0) {
+            out.println(
+                    isLocal || isPrimaryOnly || !datacenters.isEmpty()
+                            ? "None of the selected ranges has more than one replica: there is nothing to repair."
+                            : "No table on this node has more than one replica: there is nothing to repair.");
+        } else {
+            out.printf(
+                    "Compared %d tables and %s %d inconsistent partitions; %s sent.%n",
+                    answer.whole("tables"),
+                    isPreview ? "found" : "repaired",
+                    answer.whole("partitions"),
+                    Sizes.text(answer.whole("bytes")));
+            if (answer.get("segments") != null) {
+                out.printf(
+                        "%d rows differed. Replicas read %s; %d of %d segments were unchanged since the last repair.%n",
+                        answer.whole("rows"),
+                        Sizes.text(answer.whole("bytes_read")),
+                        answer.whole("segments_unchanged"),
+                        answer.whole("segments"));
+            }
+        }
+    }
+}

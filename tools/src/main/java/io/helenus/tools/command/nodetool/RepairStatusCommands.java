@@ -1,0 +1,173 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/// The commands that report on repair and switch automatic repair on and off.
+final class RepairStatusCommands {
+    private RepairStatusCommands() {}
+
+    /// One line about a running job.
+    static String progress(Json.Members job) {
+        String message = job.text("message");
+        return "%d of %d segments, %s read, %d rows differed, %s sent%s"
+                .formatted(
+                        job.whole("segments_done"),
+                        job.whole("segments"),
+                        Sizes.text(job.whole("bytes_read")),
+                        job.whole("rows"),
+                        Sizes.text(job.whole("bytes")),
+                        message.isEmpty() ? "" : "; retrying: " + message);
+    }
+
+    /// Rounded, but 100% only if nothing is left.
+    private static String percent(double fraction) {
+        return Math.min(Math.round(100 * fraction), fraction < 1 ? 99 : 100) + "%";
+    }
+
+    private static String time(long millis) {
+        return millis == 0
+                ? "never"
+                : Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+
+    /// `repairstatus`
+    @Command(
+            name = "repairstatus",
+            description =
+                    "Print when repair last verified each table on this node, and the running repairs.")
+    static final class Status extends CompactionCommands.OfTables {
+        private static final int NAMES_MAX = 3;
+
+        @Option(
+                names = "--history",
+                description = "List the repairs that this node has coordinated.")
+        private boolean isHistory;
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get("/v1/repair", Bodies.query(keyspace(), tables()));
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            if (isHistory) {
+                printHistory(answer.objects("jobs"), out);
+                return;
+            }
+            out.println(
+                    "Automatic repair is " + (answer.bool("automatic") ? "enabled" : "disabled"));
+            TextTable text =
+                    new TextTable("  ")
+                            .row(
+                                    "Table",
+                                    "Tombstone GC",
+                                    "Verified",
+                                    "Last verified",
+                                    "Last full repair",
+                                    "Note");
+            for (Json.Members table : answer.objects("tables")) {
+                boolean isShared = table.bool("has_other_replicas");
+                text.row(
+                        table.text("keyspace") + "." + table.text("table"),
+                        table.text("tombstone_gc"),
+                        isShared ? percent(table.real("verified_fraction")) : "-",
+                        isShared ? time(table.whole("verified_at")) : "-",
+                        isShared ? time(table.whole("fully_compared_at")) : "-",
+                        isShared ? note(table) : "one replica, nothing to verify");
+            }
+            text.print(out);
+            for (Json.Members job : answer.objects("jobs")) {
+                if (job.text("state").equals("running")) {
+                    out.printf(
+                            "Repair %d (%s) of %s: %s%n",
+                            job.whole("id"), kind(job), names(job), progress(job));
+                }
+            }
+        }
+
+        private static String note(Json.Members table) {
+            if (table.get("unreadable") != null && !table.text("unreadable").isEmpty()) {
+                return table.text("unreadable");
+            }
+            String down = String.join(", ", table.texts("down_replicas"));
+            if (table.bool("purge_held_back")) {
+                return down.isEmpty()
+                        ? "tombstones are kept until the next repair"
+                        : "tombstones are not purged while " + down + " is down";
+            }
+            return down.isEmpty() ? "" : "waiting for " + down + ", which is down";
+        }
+
+        private static void printHistory(List<Json.Members> jobs, PrintWriter out) {
+            TextTable text =
+                    new TextTable("  ")
+                            .row(
+                                    "Id",
+                                    "Started",
+                                    "Seconds",
+                                    "Trigger",
+                                    "Tables",
+                                    "State",
+                                    "Read",
+                                    "Sent",
+                                    "Rows differed",
+                                    "Message");
+            for (Json.Members job : jobs) {
+                long ended = job.whole("ended_at");
+                text.row(
+                        Long.toString(job.whole("id")),
+                        time(job.whole("started_at")),
+                        ended == 0 ? "-" : Long.toString((ended - job.whole("started_at")) / 1_000),
+                        kind(job),
+                        names(job),
+                        job.text("state"),
+                        Sizes.text(job.whole("bytes_read")),
+                        Sizes.text(job.whole("bytes")),
+                        Long.toString(job.whole("rows")),
+                        job.text("message"));
+            }
+            text.print(out);
+        }
+
+        private static String kind(Json.Members job) {
+            return job.text("trigger").replace('_', ' ')
+                    + (job.bool("full") ? ", full" : "")
+                    + (job.bool("preview") ? ", preview" : "");
+        }
+
+        private static String names(Json.Members job) {
+            List<String> names = job.texts("table_names");
+            return names.isEmpty() || names.size() > NAMES_MAX
+                    ? names.size() + " tables"
+                    : String.join(",", names);
+        }
+    }
+
+    /// `enableautorepair`
+    @Command(
+            name = "enableautorepair",
+            description = "Let this node start repairs by itself, until it restarts.")
+    static final class Enable extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/repair/enable", Json.object());
+        }
+    }
+
+    /// `disableautorepair`
+    @Command(
+            name = "disableautorepair",
+            description = "Stop this node from starting repairs by itself, until it restarts.")
+    static final class Disable extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/repair/disable", Json.object());
+        }
+    }
+}

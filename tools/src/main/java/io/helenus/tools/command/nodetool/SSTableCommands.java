@@ -1,0 +1,283 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// Commands that verify, rewrite and locate SSTables, and move them to cold storage.
+final class SSTableCommands {
+    private SSTableCommands() {}
+
+    /// `verify`
+    @Command(name = "verify", description = "Read SSTables in full, and fail if one is corrupt.")
+    static class Verify extends CompactionCommands.OfTables {
+        @Option(
+                names = {"-c", "--check-version"},
+                description = "Also fail if an SSTable has an older format version.")
+        private boolean checkVersion;
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/sstables/verify", body());
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            List<Json.Members> damaged = answer.objects("damaged");
+            damaged.forEach(file ->
+                    out.println(
+                            "Corrupt SSTable " + file.text("file") + ": " + file.text("damage")));
+            outdated(answer).forEach(file -> out.println("Older format version: " + file));
+            out.println(
+                    "Verified %d SSTables (%s): %d corrupt"
+                            .formatted(
+                                    answer.whole("files"),
+                                    Sizes.text(answer.whole("bytes")),
+                                    damaged.size()));
+        }
+
+        private List<String> outdated(Json.Members answer) {
+            return checkVersion ? answer.texts("outdated") : List.of();
+        }
+
+        @Override
+        int exitCode(Json.Members answer) {
+            return answer.items("damaged").isEmpty() && outdated(answer).isEmpty() ? 0 : 1;
+        }
+    }
+
+    /// `scrub`
+    @Command(
+            name = "scrub",
+            description =
+                    "Verify SSTables, and fail if one is corrupt. The node heals those from other replicas.")
+    static final class Scrub extends Verify {
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            super.print(answer, out);
+            out.println(
+                    answer.items("damaged").isEmpty()
+                            ? "Nothing was rewritten: intact SSTables need no scrub"
+                            : "Nothing was rewritten: the node restores corrupt SSTables from other replicas (watch 'nodetool damaged'); without replicas, use 'helenus sstable scrub'");
+        }
+    }
+
+    /// `upgradesstables`
+    @Command(
+            name = "upgradesstables",
+            description = "Rewrite the SSTables that have an older format version.")
+    static class Upgrade extends CompactionCommands.OfTables {
+        @Option(
+                names = {"-a", "--include-all-sstables"},
+                description = "Rewrite all SSTables, for example to apply new compression options.")
+        boolean all;
+
+        @Option(
+                names = {"-t", "--max-timestamp"},
+                paramLabel = "MILLIS",
+                description =
+                        "Only SSTables that were written before this time, in milliseconds since 1970.")
+        private @Nullable Long before;
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            Json.Members body = body().put("all", all);
+            return node.post(
+                    "/v1/sstables/upgrade",
+                    before == null ? body : body.put("before_millis", before.longValue()));
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            out.println("Rewrote %d SSTables".formatted(answer.whole("compactions")));
+            CompactionCommands.printLeftOut(answer, out);
+        }
+
+        @Override
+        int exitCode(Json.Members answer) {
+            return answer.texts("damaged").isEmpty() ? CompactionCommands.exitCodeOf(answer) : 1;
+        }
+    }
+
+    /// `recompress_sstables`
+    @Command(
+            name = "recompress_sstables",
+            description = "Rewrite all SSTables with their table's compression options.")
+    static final class Recompress extends Upgrade {
+        Recompress() {
+            all = true;
+        }
+    }
+
+    /// `getsstables`
+    @Command(
+            name = "getsstables",
+            description = "Print the SSTables that hold part of a partition.")
+    static final class GetSSTables extends NodeAction {
+        @Parameters(index = "0", paramLabel = "KEYSPACE")
+        private String keyspace = "";
+
+        @Parameters(index = "1", paramLabel = "TABLE")
+        private String table = "";
+
+        @Parameters(
+                index = "2",
+                paramLabel = "KEY",
+                description = "Columns are separated by colons.")
+        private String key = "";
+
+        @Option(
+                names = {"-hf", "--hex-format"},
+                description = "The key is in hexadecimal.")
+        private boolean hex;
+
+        @Option(
+                names = {"-l", "--show-levels"},
+                description = "Print each SSTable's level before its path.")
+        private boolean levels;
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get(
+                    "/v1/sstables/of-partition",
+                    Map.of(
+                            "keyspace",
+                            keyspace,
+                            "table",
+                            table,
+                            "key",
+                            key,
+                            "hex",
+                            Boolean.toString(hex)));
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            for (Json.Members sstable : answer.objects("sstables")) {
+                out.println((levels ? sstable.text("level") + ": " : "") + sstable.text("file"));
+            }
+        }
+    }
+
+    /// `datapaths`
+    @Command(name = "datapaths", description = "Print the directory of each table.")
+    static final class DataPaths extends FormattedAction {
+        @Parameters(paramLabel = "KEYSPACE[.TABLE]", description = "Default: all.")
+        private List<String> names = List.of();
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get("/v1/tables", Map.of("names", String.join(",", names)));
+        }
+
+        @Override
+        Json.Members document(Json.Members answer) {
+            Json.Members keyspaces = Json.object();
+            for (Json.Members keyspace : answer.objects("keyspaces")) {
+                Json.Members tables = Json.object();
+                keyspace.objects("tables")
+                        .forEach(table ->
+                                tables.putTexts(
+                                        table.text("name"), List.of(table.text("directory"))));
+                keyspaces.put(keyspace.text("name"), tables);
+            }
+            return keyspaces;
+        }
+
+        @Override
+        void printText(Json.Members answer, PrintWriter out) {
+            for (Json.Members keyspace : answer.objects("keyspaces")) {
+                out.println("Keyspace: " + keyspace.text("name"));
+                for (Json.Members table : keyspace.objects("tables")) {
+                    out.printf(
+                            "\tTable: %s%n\tPaths:%n\t\t%s%n%n",
+                            table.text("name"), table.text("directory"));
+                }
+                out.println();
+            }
+        }
+    }
+
+    private static void printColdStatus(Json.Members answer, PrintWriter out) {
+        List<Json.Members> tables = answer.objects("tables");
+        if (tables.isEmpty()) {
+            out.println("No table uses cold_storage");
+        }
+        for (Json.Members table : tables) {
+            Json.Members counts = table.object("sstables");
+            String after = table.text("after");
+            out.println(
+                    "%s.%s (%s): %s on the local disk, %s in the object store"
+                            .formatted(
+                                    table.text("keyspace"),
+                                    table.text("table"),
+                                    after.isEmpty() ? "off" : "after " + after,
+                                    Sizes.text(table.whole("local_bytes")),
+                                    Sizes.text(table.whole("cold_bytes"))));
+            out.print(
+                    "  SSTables: %d hot, %d cold"
+                            .formatted(counts.whole("hot"), counts.whole("cold")));
+            for (String step : List.of("repair", "compaction", "upload", "recall")) {
+                long waiting = counts.whole("awaiting_" + step);
+                if (waiting > 0) {
+                    out.print(", %d awaiting %s".formatted(waiting, step));
+                }
+            }
+            out.println();
+        }
+        if (!tables.isEmpty() && !answer.bool("has_backup_location")) {
+            out.println("backup_location is not set on this node, so no SSTable moves");
+        }
+        answer.texts("errors").forEach(error -> out.println("Failed: " + error));
+    }
+
+    /// `coldstatus`
+    @Command(
+            name = "coldstatus",
+            description = "Show which SSTables are in cold storage, and what the others wait for.")
+    static final class ColdStatus extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.get("/v1/cold-storage");
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            printColdStatus(answer, out);
+        }
+    }
+
+    /// `movecold`
+    @Command(
+            name = "movecold",
+            description =
+                    "Move the SSTables that are due to or from cold storage now, and release unused"
+                            + " objects.")
+    static final class MoveCold extends NodeAction {
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/cold-storage/move", Json.object());
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            out.println(
+                    "Moved %d SSTables, recalled %d, released %d objects"
+                            .formatted(
+                                    answer.whole("moved"),
+                                    answer.whole("recalled"),
+                                    answer.whole("released")));
+            printColdStatus(answer, out);
+        }
+
+        @Override
+        int exitCode(Json.Members answer) {
+            return answer.texts("errors").isEmpty() ? 0 : 1;
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+
+/// The progress of streaming, as `netstats` and `status` print it. Stateless.
+final class StreamReport {
+    private static final String MEMBER = "streams";
+
+    private StreamReport() {}
+
+    /// Adds the streams of this node to the response of another route.
+    static Json.Members withLocal(Json.Members response, AdminClient node) {
+        return with(response, node, "/v1/streams");
+    }
+
+    /// Adds the streams of all nodes to the response of another route.
+    static Json.Members withCluster(Json.Members response, AdminClient node) {
+        return with(response, node, "/v1/streams/cluster");
+    }
+
+    private static Json.Members with(Json.Members response, AdminClient node, String path) {
+        try {
+            return response.put(MEMBER, node.get(path));
+        } catch (AdminFailure _) {
+            return response; // an older release has no such route
+        }
+    }
+
+    static void printLocal(Json.Members response, PrintWriter out) {
+        if (!(response.get(MEMBER) instanceof Json.Members streams)) {
+            return;
+        }
+        streams.objects("receiving").forEach(each -> print(each, "", out));
+        for (Json.Members each : streams.objects("sending")) {
+            out.println(
+                    "Sending table %s to %s: %s of the current segment"
+                            .formatted(
+                                    each.text("table"),
+                                    each.text("address"),
+                                    Sizes.text(each.whole("bytes_sent"))));
+        }
+        long received = streams.whole("bytes_received");
+        long sent = streams.whole("bytes_sent");
+        if (received > 0 || sent > 0) {
+            out.println(
+                    "Streamed since the start: %s received, %s of SSTables sent"
+                            .formatted(Sizes.text(received), Sizes.text(sent)));
+        }
+    }
+
+    static void printCluster(Json.Members response, PrintWriter out) {
+        if (response.get(MEMBER) instanceof Json.Members streams) {
+            List<Json.Members> receiving = streams.objects("receiving");
+            receiving.forEach(each -> print(each, " by " + each.text("address"), out));
+        }
+    }
+
+    private static void print(Json.Members stream, String receiver, PrintWriter out) {
+        long done = stream.whole("bytes_done");
+        long total = stream.whole("bytes_total");
+        StringBuilder line = new StringBuilder(stream.text("operation")).append(": ");
+        if (total == 0) {
+            line.append(Sizes.text(stream.whole("bytes_received")))
+                    .append(" received")
+                    .append(receiver);
+        } else {
+            line.append(
+                    "%s of %s (%d%%) received%s"
+                            .formatted(
+                                    Sizes.text(done),
+                                    Sizes.text(total),
+                                    100 * done / total,
+                                    receiver));
+        }
+        line.append(", tables left: ").append(stream.whole("tables_left"));
+        if (stream.get("seconds_left") instanceof Json.Whole(long seconds)) {
+            line.append(", about ").append(time(Duration.ofSeconds(seconds))).append(" left");
+        }
+        out.println(line);
+        if (stream.get("error") instanceof Json.Text(String error)) {
+            out.println("    Waiting: " + error);
+        }
+    }
+
+    private static String time(Duration left) {
+        if (left.toHours() > 0) {
+            return "%d h %d min".formatted(left.toHours(), left.toMinutesPart());
+        }
+        return left.toMinutes() > 0
+                ? "%d min %d s".formatted(left.toMinutes(), left.toSecondsPart())
+                : left.toSeconds() + " s";
+    }
+}

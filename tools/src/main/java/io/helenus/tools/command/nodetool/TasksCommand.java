@@ -1,0 +1,56 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import picocli.CommandLine.Command;
+
+/// `tasks`: prints the status of the node's background tasks, one a line.
+@Command(
+        name = "tasks",
+        description = "Print the node's background tasks, with their next run and last error.")
+final class TasksCommand extends NodeAction {
+    @Override
+    Json.Members ask(AdminClient node) throws AdminFailure {
+        return node.get("/v1/tasks");
+    }
+
+    @Override
+    void print(Json.Members answer, PrintWriter out) {
+        TextTable text =
+                new TextTable("  ")
+                        .row(
+                                "Task",
+                                "State",
+                                "Runs",
+                                "Failures",
+                                "Last run",
+                                "Next run",
+                                "Last error");
+        for (Json.Members task : answer.objects("tasks")) {
+            text.row(
+                    task.text("name"),
+                    task.text("state"),
+                    Long.toString(task.whole("runs")),
+                    Long.toString(task.whole("failures")),
+                    time(task.whole("last_run_at")),
+                    time(task.whole("next_run_at")),
+                    error(task));
+        }
+        text.print(out);
+    }
+
+    private static String error(Json.Members task) {
+        long millis = task.whole("last_error_at");
+        return millis == 0
+                ? "-"
+                : time(millis) + " " + task.text("last_error").replaceAll("\\p{Cntrl}+", " ");
+    }
+
+    private static String time(long millis) {
+        return millis == 0
+                ? "-"
+                : Instant.ofEpochMilli(millis).truncatedTo(ChronoUnit.SECONDS).toString();
+    }
+}

@@ -1,0 +1,160 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// The commands that move a token, abort topology operations, and deal with lost nodes.
+final class TopologyCommands {
+    static final String REPAIR_ADVICE =
+            "Its token ranges were not re-replicated: reads may miss data until they are repaired ('nodetool repair' on each node).";
+
+    private TopologyCommands() {}
+
+    /// Prints the operations in progress and the lost nodes of a status response, if there are any.
+    static void printOperations(Json.Members status, PrintWriter out) {
+        if (status.get("operations") == null) { // a node of an older release
+            return;
+        }
+        for (Json.Members operation : status.objects("operations")) {
+            out.println("%s: %s".formatted(operation.text("description"), operation.text("phase")));
+        }
+        printLost(status, out);
+    }
+
+    private static void printLost(Json.Members answer, PrintWriter out) {
+        for (String address : answer.texts("lost")) {
+            out.println("Node %s was declared lost: replace or remove it".formatted(address));
+        }
+    }
+
+    /// @param subject null for the only node with such an operation
+    static Json.Members abort(AdminClient node, String operation, @Nullable String subject)
+            throws AdminFailure {
+        return node.post(
+                "/v1/operations/abort",
+                Json.object().put("operation", operation).put("node", subject));
+    }
+
+    /// `move`
+    @Command(
+            name = "move",
+            description = "Move this node, which must have a single token, to another token.")
+    static final class Move extends NodeAction {
+        @Parameters(paramLabel = "TOKEN", description = "The new token.")
+        private String token = "";
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            // Cassandra's documentation escapes a negative token with backslashes.
+            return node.post("/v1/move", Json.object().put("token", token.replace("\\", "")));
+        }
+    }
+
+    /// `assassinate`
+    @Command(
+            name = "assassinate",
+            description =
+                    "Remove a dead node without re-replicating its data. A last resort if removenode cannot finish.")
+    static final class Assassinate extends NodeAction {
+        @Parameters(paramLabel = "ADDRESS", description = "The node's IP address or host id.")
+        private String address = "";
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/assassinate", Json.object().put("node", address));
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            out.println("Removed node %s. %s".formatted(answer.text("removed"), REPAIR_ADVICE));
+        }
+    }
+
+    /// Aborts an operation, through any node.
+    abstract static class Abort extends NodeAction {
+        @Option(
+                names = {"--node", "--ip"},
+                paramLabel = "NODE",
+                description =
+                        "The node's host id or IP address (default: the only node with this operation).")
+        private @Nullable String subject;
+
+        private final String operation;
+
+        Abort(String operation) {
+            this.operation = operation;
+        }
+
+        @Override
+        final Json.Members ask(AdminClient node) throws AdminFailure {
+            return abort(node, operation, subject);
+        }
+
+        @Override
+        final void print(Json.Members answer, PrintWriter out) {
+            out.println("Aborted the %s of node %s".formatted(operation, answer.text("aborted")));
+        }
+    }
+
+    /// `abortbootstrap`
+    @Command(
+            name = "abortbootstrap",
+            description = "Abort a bootstrap or replacement; the joining node stops.")
+    static final class AbortBootstrap extends Abort {
+        AbortBootstrap() {
+            super("bootstrap");
+        }
+    }
+
+    /// `abortdecommission`
+    @Command(
+            name = "abortdecommission",
+            description = "Abort a decommission; the node keeps its token ranges.")
+    static final class AbortDecommission extends Abort {
+        AbortDecommission() {
+            super("decommission");
+        }
+    }
+
+    /// `abortmove`
+    @Command(name = "abortmove", description = "Abort a move; the node keeps its token.")
+    static final class AbortMove extends Abort {
+        AbortMove() {
+            super("move");
+        }
+    }
+
+    /// `recovermetadata`
+    @Command(
+            name = "recovermetadata",
+            description =
+                    "Choose new metadata members after a majority of them is lost for good. Without"
+                            + " arguments, it only reports which nodes are down.")
+    static final class RecoverMetadata extends NodeAction {
+        @Parameters(
+                arity = "0..*",
+                paramLabel = "LOST_NODE",
+                description =
+                        "The host id or IP address of every node that is down. These nodes can never"
+                                + " rejoin with their data.")
+        private List<String> lost = new ArrayList<>();
+
+        @Override
+        Json.Members ask(AdminClient node) throws AdminFailure {
+            return node.post("/v1/metadata/recover", Json.object().putTexts("lost", lost));
+        }
+
+        @Override
+        void print(Json.Members answer, PrintWriter out) {
+            out.println("Recovered the metadata log at epoch " + answer.whole("epoch"));
+            out.println("Metadata members: " + String.join(", ", answer.texts("members")));
+            printLost(answer, out);
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.helenus.tools.command.nodetool;
+
+import io.helenus.engine.util.json.Json;
+import java.io.PrintWriter;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `viewcheck`: ends with 1 if the view differed from its table and was not repaired.
+@Command(
+        name = "viewcheck",
+        description = "Compare a materialized view with its base table, row by row.")
+final class ViewCheckCommand extends NodeAction {
+    @Parameters(
+            arity = "1..2",
+            paramLabel = "KEYSPACE VIEW | KEYSPACE.VIEW",
+            description = "The view.")
+    private List<String> names = List.of();
+
+    @Option(
+            names = "--repair",
+            description = "Correct the view rows that differ from the base table.")
+    private boolean isRepairing;
+
+    private String[] view() {
+        return ViewCommands.view(this, "viewcheck", names);
+    }
+
+    @Override
+    Json.Members ask(AdminClient node) throws AdminFailure {
+        String[] view = view();
+        return node.post(
+                "/v1/views/check",
+                Json.object()
+                        .put("keyspace", view[0])
+                        .put("view", view[1])
+                        .put("repair", isRepairing));
+    }
+
+    @Override
+    void print(Json.Members answer, PrintWriter out) {
+        long differences = answer.whole("differences");
+        String name = String.join(".", view());
+        if (differences == 0) {
+            out.printf("%s has the %d rows that it should have.%n", name, answer.whole("rows"));
+            return;
+        }
+        for (Json.Members row : answer.objects("told")) {
+            out.printf("%-9s %s%n", row.text("kind"), row.text("row"));
+        }
+        out.printf(
+                "%d rows of %s %s, of %d that it should have.%n",
+                differences,
+                name,
+                isRepairing ? "were repaired" : "differ from the base table",
+                answer.whole("rows"));
+    }
+
+    @Override
+    int exitCode(Json.Members answer) {
+        return answer.whole("differences") == 0 || isRepairing ? 0 : 1;
+    }
+}

@@ -1,0 +1,73 @@
+package io.helenus.tools.lib.cassandra;
+
+import io.helenus.sstable.model.ByteWriter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/// The part of `CompressionInfo.db` before the chunk offsets. A string is a u16 length and its bytes.
+///
+/// | field                 | type                  | meaning                                                |
+/// |-----------------------|-----------------------|--------------------------------------------------------|
+/// | compressor            | string                | a class name                                           |
+/// | options               | i32 n, 2n strings     | ScyllaDB stores the parts of a dictionary here         |
+/// | chunk length          | i32                   | before compression                                     |
+/// | max compressed length | i32, from version `na`| a chunk of at least this length is stored uncompressed |
+/// | data length           | i64                   | before compression                                     |
+/// | offsets               | i32 n, n i64          | of the chunks in `Data.db`                             |
+///
+/// @param dictionary empty if there is none
+record CompressionInfo(
+        Compressor compressor,
+        ByteWriter dictionary,
+        int chunkLength,
+        int maxCompressedLength,
+        long dataLength,
+        int chunkCount) {
+    private static final int CHUNK_BYTES_MAX = 16 << 20;
+    private static final String DICTIONARY_OPTION = ".dictionary.";
+
+    /// Leaves the input at the first offset.
+    static CompressionInfo read(Path file, ByteInput in, FormatVersion version) throws IOException {
+        Compressor compressor = Compressor.named(file, in.readText(in.readUnsignedShort()));
+        SortedMap<String, byte[]> parts = new TreeMap<>(); // their numbers are padded with zeros
+        for (int options = in.readInt(); options > 0; options--) {
+            String name = in.readText(in.readUnsignedShort());
+            byte[] value = in.readBytes(in.readUnsignedShort());
+            if (name.startsWith(DICTIONARY_OPTION)) {
+                parts.put(name, value);
+            }
+        }
+        ByteWriter dictionary = new ByteWriter(0);
+        parts.values().forEach(dictionary::writeBytes);
+        int chunkLength = chunkLength(file, in.readInt());
+        int maxCompressed = version.hasMaxCompressedLength() ? in.readInt() : Integer.MAX_VALUE;
+        long dataLength = in.readLong();
+        int chunkCount = in.readInt();
+        if (dataLength < 0 || dataLength > (long) chunkCount * chunkLength) {
+            throw new CassandraFileException(
+                    file,
+                    "the file is corrupt: %d chunks of %d bytes cannot hold %d bytes"
+                            .formatted(chunkCount, chunkLength, dataLength));
+        }
+        return new CompressionInfo(
+                compressor, dictionary, chunkLength, maxCompressed, dataLength, chunkCount);
+    }
+
+    /// Validates a chunk length that `file` states.
+    static int chunkLength(Path file, int bytes) throws CassandraFileException {
+        if (bytes < 1 || bytes > CHUNK_BYTES_MAX) {
+            throw new CassandraFileException(
+                    file,
+                    "the chunk length is %d bytes, must be from 1 to %d"
+                            .formatted(bytes, CHUNK_BYTES_MAX));
+        }
+        return bytes;
+    }
+
+    /// More than any of the compressors makes of a chunk.
+    int storedLengthMax() {
+        return chunkLength + chunkLength / 2 + 1024;
+    }
+}

@@ -1,0 +1,119 @@
+package io.helenus.tools.lib.cassandra;
+
+import io.helenus.cql.CqlParser;
+import io.helenus.cql.CqlSyntaxException;
+import io.helenus.cql.StatementSplitter;
+import io.helenus.cql.ast.CqlStatement;
+import io.helenus.cql.ast.Identifier;
+import io.helenus.cql.ast.SchemaStatement.AlterTable;
+import io.helenus.cql.ast.SchemaStatement.CreateIndex;
+import io.helenus.cql.ast.SchemaStatement.CreateTable;
+import io.helenus.cql.ast.SchemaStatement.CreateView;
+import io.helenus.cql.ast.SchemaStatement.DropColumns;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The `schema.cql` of a snapshot: the statements that create one table or view with its types and indexes, and that
+/// repeat the drops of its columns.
+///
+/// @param table null if the file creates no table
+public record SchemaFile(Path path, List<Statement> statements, @Nullable CreateTable table) {
+    public static final String NAME = "schema.cql";
+
+    private static final int FILE_BYTES_MAX = 16 << 20;
+
+    /// Statements without which the data would be misread. Others may use syntax that only ScyllaDB has.
+    private static final Pattern ESSENTIAL =
+            Pattern.compile("(?i)(?:CREATE|ALTER)\\s+(?:TABLE|TYPE)\\b");
+
+    /// Cassandra puts the definition of a compact table into a comment. It is approximate only for tables that were created
+    /// with Thrift, and [ColumnMapping] refuses those if it does not match their files.
+    private static final Pattern COMPACT_TABLE =
+            Pattern.compile("(?s)/\\*\\s*Warning: Table .*?reproduce this schema\\)(.*?)\\n\\*/");
+
+    /// @param parsed null if Helenus does not know the syntax
+    public record Statement(String text, @Nullable CqlStatement parsed) {}
+
+    /// @param tableName selects the table if the file creates several
+    /// @throws CassandraFileException if the definition of a table or type is not valid CQL
+    public static SchemaFile read(Path path, String tableName) throws IOException {
+        if (Files.size(path) > FILE_BYTES_MAX) {
+            throw new CassandraFileException(
+                    path,
+                    "the file is larger than the limit of %d bytes".formatted(FILE_BYTES_MAX));
+        }
+        String script =
+                COMPACT_TABLE
+                        .matcher(new String(Files.readAllBytes(path), StandardCharsets.UTF_8))
+                        .replaceAll("$1");
+        List<Statement> statements = new ArrayList<>();
+        List<CreateTable> tables = new ArrayList<>();
+        for (StatementSplitter.Statement each :
+                StatementSplitter.split(script + "\n;").statements()) {
+            CqlStatement parsed = parse(path, each.text());
+            statements.add(new Statement(each.text(), parsed));
+            if (parsed instanceof CreateTable table) {
+                tables.add(table);
+            }
+        }
+        if (tables.size() > 1) {
+            tables.removeIf(table -> !table.name().name().text().equals(tableName));
+        }
+        return new SchemaFile(path, statements, tables.isEmpty() ? null : tables.getFirst());
+    }
+
+    private static @Nullable CqlStatement parse(Path path, String text) throws IOException {
+        try {
+            return CqlParser.parse(text);
+        } catch (CqlSyntaxException e) {
+            if (ESSENTIAL.matcher(text).lookingAt()) {
+                throw new CassandraFileException(path, "invalid CQL: " + e.getMessage(), e);
+            }
+            return null;
+        }
+    }
+
+    /// Whether the file belongs to a materialized view, or to one of ScyllaDB's indexes, which are views.
+    boolean isDerived() {
+        return table == null
+                && statements.stream()
+                        .map(Statement::parsed)
+                        .anyMatch(parsed ->
+                                parsed instanceof CreateView || parsed instanceof CreateIndex);
+    }
+
+    /// The names of the primary key's columns; empty if the file creates no table.
+    public List<String> keyNames() {
+        return Stream.ofNullable(table)
+                .flatMap(create -> create.primaryKeys().stream())
+                .flatMap(key -> Stream.concat(key.partition().stream(), key.clustering().stream()))
+                .map(Identifier::text)
+                .toList();
+    }
+
+    /// The timestamps of `ALTER TABLE … DROP … USING TIMESTAMP`, by column.
+    Map<String, Long> dropTimes() {
+        Map<String, Long> times = new HashMap<>();
+        for (Statement statement : statements) {
+            if (statement.parsed() instanceof AlterTable alter
+                    && table != null
+                    && alter.name().name().text().equals(table.name().name().text())
+                    && alter.change() instanceof DropColumns drop) {
+                Long micros = drop.timestampMicros();
+                if (micros != null) {
+                    drop.columns().forEach(column -> times.merge(column.text(), micros, Math::max));
+                }
+            }
+        }
+        return times;
+    }
+}

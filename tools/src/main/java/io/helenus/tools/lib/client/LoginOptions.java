@@ -1,0 +1,66 @@
+package io.helenus.tools.lib.client;
+
+import io.helenus.shell.ClientSecurity;
+import io.helenus.shell.PasswordArgument;
+import java.net.InetSocketAddress;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/// The command-line options for credentials and TLS.
+public final class LoginOptions {
+    @Option(
+            names = {"-u", "--username"},
+            paramLabel = "NAME",
+            description =
+                    "The role to log in as (default: $HELENUS_USERNAME, or the credentials file).")
+    private @Nullable String username;
+
+    @Option(
+            names = {"-p", "--password"},
+            paramLabel = "TEXT",
+            parameterConsumer = PasswordArgument.class,
+            description =
+                    "Its password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
+    private @Nullable String password;
+
+    @Option(
+            names = "--ssl",
+            description = "Use TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
+    private boolean ssl;
+
+    @Option(
+            names = "--cqlshrc",
+            paramLabel = "FILE",
+            description =
+                    "Take the host, credentials and TLS settings from this configuration file of the shell.")
+    private @Nullable String cqlshrc;
+
+    @Option(
+            names = "--credentials",
+            paramLabel = "FILE",
+            description = "A credentials file of the shell.")
+    private @Nullable String credentials;
+
+    /// The hostname in `--cqlshrc`, or else the loopback address.
+    public String defaultHost() {
+        String configured = cqlshrc == null ? null : ClientSecurity.hostIn(cqlshrc);
+        return configured == null ? "127.0.0.1" : configured;
+    }
+
+    /// Reads the configuration files, and may prompt for the password.
+    public ClientSecurity security(InetSocketAddress node, Consumer<String> warnings) {
+        return ClientSecurity.forTool(
+                new ClientSecurity.Given(username, password, ssl, cqlshrc, credentials),
+                node.getHostString(),
+                warnings);
+    }
+
+    /// These options for another command line, each after a space, without the password.
+    public String arguments() {
+        return (username == null ? "" : " -u " + username)
+                + (ssl ? " --ssl" : "")
+                + (cqlshrc == null ? "" : " --cqlshrc " + cqlshrc)
+                + (credentials == null ? "" : " --credentials " + credentials);
+    }
+}

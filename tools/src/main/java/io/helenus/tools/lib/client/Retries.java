@@ -1,0 +1,52 @@
+package io.helenus.tools.lib.client;
+
+import com.datastax.oss.driver.api.core.CqlSession;
+import com.datastax.oss.driver.api.core.DriverException;
+import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
+import com.datastax.oss.driver.api.core.cql.Statement;
+import io.helenus.engine.util.background.Backoff;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+
+/// Repeats an operation after [transient][DriverFailures#isTransient] failures, with exponential backoff.
+///
+/// @param limit the number of retries of one operation
+/// @param log receives a line before each retry
+public record Retries(int limit, Consumer<String> log) {
+    private static final Backoff BACKOFF = Backoff.ofMillis(500, 10_000);
+
+    /// One attempt at an operation.
+    @FunctionalInterface
+    public interface Attempt<T> {
+        /// @param failures the number of earlier attempts
+        T run(int failures) throws InterruptedException;
+    }
+
+    /// @throws DriverException if the failure is permanent or the retries are exhausted
+    public <T> T run(Attempt<T> attempt) throws InterruptedException {
+        for (int failures = 0; ; failures++) {
+            try {
+                return attempt.run(failures);
+            } catch (DriverException e) {
+                if (failures >= limit || !DriverFailures.isTransient(e)) {
+                    throw e;
+                }
+                log.accept(DriverFailures.describe(e) + "; trying again");
+                Thread.sleep(BACKOFF.millis(failures));
+            }
+        }
+    }
+
+    /// Executes a statement without a retry. Unlike the driver's synchronous call, it can be interrupted.
+    public static AsyncResultSet executeOnce(CqlSession session, Statement<?> statement)
+            throws InterruptedException {
+        try {
+            return session.executeAsync(statement).toCompletableFuture().get();
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof DriverException failure) {
+                throw failure;
+            }
+            throw new IllegalStateException(e);
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package io.helenus.tools.lib.load;
+
+import io.helenus.engine.server.bulkload.StreamException;
+import io.helenus.engine.server.bulkload.StreamSender;
+import io.helenus.shell.ClientSecurity;
+import io.helenus.shell.tls.TlsClient;
+import io.helenus.shell.tls.TlsFailures;
+import io.helenus.shell.tls.TlsOptions;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.Objects;
+import javax.net.ssl.SSLException;
+import org.jspecify.annotations.Nullable;
+
+/// Opens streaming connections with the user's credentials and TLS settings. Any thread.
+public final class NodeConnector {
+    private final ClientSecurity security;
+    private final @Nullable TlsClient tls;
+
+    /// @throws IOException if a certificate or key cannot be read
+    public NodeConnector(ClientSecurity security) throws IOException {
+        this.security = security;
+        TlsOptions options = security.tls();
+        tls = options == null ? null : options.load();
+    }
+
+    public ClientSecurity security() {
+        return security;
+    }
+
+    /// @throws StreamException if a retry would fail too, as with a wrong password or certificate
+    StreamSender connect(InetSocketAddress address, int timeoutMillis) throws IOException {
+        try {
+            return StreamSender.connect(
+                    address,
+                    timeoutMillis,
+                    tls == null ? null : tls.newEngine(address),
+                    Objects.requireNonNullElse(security.username(), ""),
+                    Objects.requireNonNullElse(security.password(), ""));
+        } catch (SSLException e) {
+            throw new StreamException(
+                    TlsFailures.describe(e, Objects.requireNonNull(security.tls())), e);
+        }
+    }
+}

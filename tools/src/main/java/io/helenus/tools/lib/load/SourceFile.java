@@ -1,0 +1,153 @@
+package io.helenus.tools.lib.load;
+
+import io.helenus.cql.CqlWords;
+import io.helenus.engine.schema.DroppedColumn;
+import io.helenus.engine.schema.InvalidSchemaBytesException;
+import io.helenus.engine.schema.SchemaHeader;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.sstable.cache.BlockCache;
+import io.helenus.sstable.file.BlockFile;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableFiles;
+import io.helenus.sstable.file.SSTableReader;
+import io.helenus.sstable.file.SSTableVersionException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/// An SSTable to load, whose schema has been checked against the table. Compared by identity; any thread.
+final class SourceFile {
+    private static final long CACHE_BYTES = 1 << 20;
+
+    private final Path path;
+    private final long bytes;
+    private final boolean needsRenumbering;
+    private volatile boolean wasSent;
+    private volatile boolean wasSplit;
+
+    private SourceFile(Path path, long bytes, boolean needsRenumbering) {
+        this.path = path;
+        this.bytes = bytes;
+        this.needsRenumbering = needsRenumbering;
+    }
+
+    /// Detects, before anything is sent, a file whose schema the nodes would refuse.
+    ///
+    /// @param schema parsed from the node's CQL
+    /// @param header with the column ids that the nodes use
+    static SourceFile check(
+            SSTableFiles files, Path path, TableSchema schema, SchemaHeader.Content header)
+            throws IOException {
+        Map<String, SchemaHeader.Column> columns =
+                header.columns().stream()
+                        .collect(Collectors.toMap(SchemaHeader.Column::name, Function.identity()));
+        String table =
+                CqlWords.identifier(header.keyspace()) + "." + CqlWords.identifier(header.table());
+        boolean needsRenumbering = !hasSameNumbers(files, path, table, schema, columns);
+        try (BlockFile file = files.open(path)) {
+            return new SourceFile(path, file.size(), needsRenumbering);
+        }
+    }
+
+    Path path() {
+        return path;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /// Cells name their columns by id, and ids follow the order in which the columns were created.
+    boolean needsRenumbering() {
+        return needsRenumbering;
+    }
+
+    void markSent() {
+        wasSent = true;
+    }
+
+    boolean wasSent() {
+        return wasSent;
+    }
+
+    void markSplit() {
+        wasSplit = true;
+    }
+
+    boolean wasSplit() {
+        return wasSplit;
+    }
+
+    /// @return whether the file's column ids are those of the table
+    private static boolean hasSameNumbers(
+            SSTableFiles files,
+            Path file,
+            String table,
+            TableSchema schema,
+            Map<String, SchemaHeader.Column> there)
+            throws IOException {
+        SchemaHeader.Content here;
+        try (SSTableReader reader =
+                SSTableReader.open(files, file, new BlockCache(CACHE_BYTES, Runnable::run))) {
+            here = SchemaHeader.decode(reader.schemaHeader());
+        } catch (CorruptSSTableException
+                | SSTableVersionException
+                | InvalidSchemaBytesException e) {
+            String message = String.valueOf(e.getMessage());
+            throw new LoadException(
+                    message.contains(file.toString()) ? message : file + ": " + message, e);
+        }
+        boolean sameNumbers = true;
+        for (SchemaHeader.Column column : here.columns()) {
+            if (here.id().equals(schema.id()) && wasDropped(column, schema)) {
+                continue;
+            }
+            SchemaHeader.Column same = there.get(column.name());
+            boolean isKey = column.kind().isPrimaryKey();
+            if (same == null && !isKey) {
+                throw new LoadException(
+                        "%s has a column %s %s, which %s on the node does not have"
+                                .formatted(file, column.name(), column.type(), table));
+            }
+            boolean mayDiffer = here.id().equals(schema.id()) && hasReturned(column, schema);
+            boolean fits =
+                    same != null
+                            && same.kind() == column.kind()
+                            && (mayDiffer || same.type().equals(column.type()))
+                            && same.position() == column.position()
+                            && same.descending() == column.descending();
+            if (same != null && !fits) {
+                throw new LoadException(
+                        "%s was written for a table with %s, and %s on the node has %s"
+                                .formatted(file, text(column), table, text(same)));
+            }
+            sameNumbers &= isKey || same != null && same.id() == column.id();
+        }
+        return sameNumbers;
+    }
+
+    /// Whether a table has dropped a column and has it again, perhaps with another type that takes its values.
+    private static boolean hasReturned(SchemaHeader.Column column, TableSchema schema) {
+        DroppedColumn last = schema.dropped().get(column.name());
+        return last != null && last.id() == column.id();
+    }
+
+    /// Whether a table has dropped a column since its file was written; it may have another one of that
+    /// name. The node passes over what is left of it.
+    private static boolean wasDropped(SchemaHeader.Column column, TableSchema schema) {
+        DroppedColumn last = schema.dropped().get(column.name());
+        return last != null && last.id() >= column.id() && schema.columnById(column.id()) == null;
+    }
+
+    private static String text(SchemaHeader.Column column) {
+        return "%s %s %s%s"
+                .formatted(
+                        column.kind().name().toLowerCase(Locale.ROOT),
+                        column.name(),
+                        column.type(),
+                        column.descending() ? " DESC" : "");
+    }
+}

@@ -1,0 +1,15 @@
+/// Keeps text that users control (keys, values, names) from forging lines or steering a terminal, in what
+/// the commands print and a node logs. [io.helenus.shell.format.ControlCharacters] defines the escapes.
+///
+/// | class            | wraps                                | line feeds                            |
+/// |------------------|--------------------------------------|---------------------------------------|
+/// | [EscapingLayout] | the layouts of a node's log          | escaped in messages and exceptions    |
+/// | [LineStream]     | the output of `helenus sstable`      | escaped in each printed line          |
+/// | [EscapingWriter] | the output of `node` and `bulk`      | kept; callers escape single values    |
+///
+/// These may be used by any thread. [JsonLine] builds the output of `sstable --json` and `changes`, on one thread.
+/// [ProgressReporter] shows the progress of `bulk`, `backup`, `bench` and `migrate`.
+@NullMarked
+package io.helenus.tools.lib.output;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,237 @@
+package io.helenus.tools.lib.parquet;
+
+import dev.hardwood.metadata.LogicalType;
+import dev.hardwood.row.PqInterval;
+import dev.hardwood.row.PqList;
+import dev.hardwood.row.PqMap;
+import dev.hardwood.row.PqStruct;
+import dev.hardwood.schema.SchemaNode;
+import dev.hardwood.schema.SchemaNode.GroupNode;
+import dev.hardwood.schema.SchemaNode.PrimitiveNode;
+import io.helenus.engine.types.CqlDuration;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.types.JavaValues;
+import io.helenus.engine.types.MapType;
+import io.helenus.engine.types.NativeType;
+import io.helenus.engine.types.TupleType;
+import io.helenus.engine.types.UserType;
+import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.values.LiteralStyle;
+import io.helenus.tools.lib.values.ValueReader;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/// Writes a Parquet value as the JSON that [ValueReader] reads as the column's type. A value that does not fit
+/// the type is still written where possible, so that the reader rejects it and the rejects file shows it.
+final class ParquetJson {
+    private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
+
+    static final class InconvertibleException extends Exception {
+        InconvertibleException(String message) {
+            super(message);
+        }
+    }
+
+    private ParquetJson() {}
+
+    /// @param type null if the value has no counterpart in the column's type
+    static void write(
+            @Nullable Object value, SchemaNode node, @Nullable CqlType type, StringBuilder out)
+            throws InconvertibleException {
+        try {
+            switch (value) {
+                case null -> out.append("null");
+                case PqList list when type instanceof MapType map ->
+                        pairs(list, ((GroupNode) node).getListElement(), map, out);
+                case PqList list -> list(list, ((GroupNode) node).getListElement(), type, out);
+                case PqMap map -> map(map, (GroupNode) node, type, out);
+                case PqStruct struct when type == NativeType.DURATION ->
+                        Json.quote(out, duration(struct).toString());
+                case PqStruct struct -> struct(struct, (GroupNode) node, type, out);
+                default -> scalar(value, node, type, out);
+            }
+        } catch (ArithmeticException | InvalidValueException | IllegalArgumentException e) {
+            throw new InconvertibleException(
+                    "the value is invalid or out of range: " + e.getMessage());
+        }
+    }
+
+    private static @Nullable CqlType subType(@Nullable CqlType type, int index) {
+        return type != null && index >= 0 && index < type.subTypes().size()
+                ? type.subTypes().get(index)
+                : null;
+    }
+
+    private static void list(
+            PqList list, SchemaNode element, @Nullable CqlType type, StringBuilder out)
+            throws InconvertibleException {
+        out.append('[');
+        for (int i = 0; i < list.size(); i++) {
+            write(
+                    list.get(i),
+                    element,
+                    subType(type, type instanceof TupleType ? i : 0),
+                    out.append(i == 0 ? "" : ", "));
+        }
+        out.append(']');
+    }
+
+    private static void map(PqMap map, GroupNode node, @Nullable CqlType type, StringBuilder out)
+            throws InconvertibleException {
+        out.append('{');
+        String separator = "";
+        for (PqMap.Entry entry : map.getEntries()) {
+            key(entry.getKey(), node.getMapKey(), subType(type, 0), out.append(separator));
+            write(entry.getValue(), node.getMapValue(), subType(type, 1), out);
+            separator = ", ";
+        }
+        out.append('}');
+    }
+
+    private static void pairs(PqList list, SchemaNode element, MapType map, StringBuilder out)
+            throws InconvertibleException {
+        out.append('{');
+        for (int i = 0; i < list.size(); i++) {
+            if (!(list.get(i) instanceof PqStruct pair) || pair.getFieldCount() != 2) {
+                throw new InconvertibleException(
+                        "a list is a %s only if its elements are structs of key and value"
+                                .formatted(map.cqlName()));
+            }
+            List<SchemaNode> fields = ((GroupNode) element).children();
+            key(pair.getValue(0), fields.get(0), map.key(), out.append(i == 0 ? "" : ", "));
+            write(pair.getValue(1), fields.get(1), map.value(), out);
+        }
+        out.append('}');
+    }
+
+    private static void key(
+            @Nullable Object key, SchemaNode node, @Nullable CqlType type, StringBuilder out)
+            throws InconvertibleException {
+        if (key == null) {
+            throw new InconvertibleException("a map's key is null");
+        }
+        // Not quoted as strict JSON would have it: a number in quotes is subject to the detection
+        // of decimal marks.
+        write(key, node, type, out);
+        out.append(": ");
+    }
+
+    private static void struct(
+            PqStruct struct, GroupNode node, @Nullable CqlType type, StringBuilder out)
+            throws InconvertibleException {
+        boolean isTuple = type instanceof TupleType;
+        out.append(isTuple ? '[' : '{');
+        for (int i = 0; i < struct.getFieldCount(); i++) {
+            String name = struct.getFieldName(i);
+            out.append(i == 0 ? "" : ", ");
+            if (!isTuple) {
+                Json.quote(out, name);
+                out.append(": ");
+            }
+            int index =
+                    type instanceof UserType user
+                            ? user.fieldIndex(name)
+                            : type instanceof MapType ? 1 : i;
+            write(struct.getValue(i), node.children().get(i), subType(type, index), out);
+        }
+        out.append(isTuple ? ']' : '}');
+    }
+
+    private static CqlDuration duration(PqStruct struct) throws InconvertibleException {
+        List<String> names = ParquetSchema.DURATION_FIELDS;
+        long[] parts = new long[names.size()];
+        for (int i = 0; i < struct.getFieldCount(); i++) {
+            int index = names.indexOf(struct.getFieldName(i));
+            Object part = struct.getValue(i);
+            if (index < 0 || !(part instanceof Integer || part instanceof Long)) {
+                throw new InconvertibleException(
+                        "a struct is a duration only with the integer fields " + names);
+            }
+            parts[index] = ((Number) part).longValue();
+        }
+        return new CqlDuration(Math.toIntExact(parts[0]), Math.toIntExact(parts[1]), parts[2]);
+    }
+
+    private static void scalar(
+            Object value, SchemaNode node, @Nullable CqlType type, StringBuilder out)
+            throws InconvertibleException {
+        boolean isText = type != null && ValueReader.isText(type);
+        String text =
+                switch (value) {
+                    case String string when type == NativeType.BLOB ->
+                            hex(string.getBytes(StandardCharsets.UTF_8));
+                    case String string -> string;
+                    case byte[] bytes -> binary(bytes, type);
+                    case Integer number when isUnsigned(node) -> Integer.toUnsignedString(number);
+                    case Long number when isUnsigned(node) -> Long.toUnsignedString(number);
+                    case BigDecimal number -> number.toPlainString();
+                    case Number _, Boolean _, UUID _ -> value.toString();
+                    case Instant time ->
+                            formatted(NativeType.TIMESTAMP, time.truncatedTo(ChronoUnit.MILLIS));
+                    case LocalDateTime time ->
+                            DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(
+                                    time.truncatedTo(ChronoUnit.MILLIS));
+                    case LocalDate date -> formatted(NativeType.DATE, date);
+                    case LocalTime time -> DateTimeFormatter.ISO_LOCAL_TIME.format(time);
+                    case PqInterval interval ->
+                            new CqlDuration(
+                                            Math.toIntExact(interval.months()),
+                                            Math.toIntExact(interval.days()),
+                                            TimeUnit.MILLISECONDS.toNanos(interval.milliseconds()))
+                                    .toString();
+                    default ->
+                            throw new InconvertibleException(
+                                    "its Parquet type has no CQL counterpart");
+                };
+        if (!isText && NUMBER.matcher(text).matches()) {
+            out.append(text);
+        } else {
+            Json.quote(out, text);
+        }
+    }
+
+    private static boolean isUnsigned(SchemaNode node) {
+        return node instanceof PrimitiveNode primitive
+                && primitive.logicalType() instanceof LogicalType.IntType integer
+                && !integer.isSigned();
+    }
+
+    /// Older writers store text and UUIDs without an annotation.
+    private static String binary(byte[] bytes, @Nullable CqlType type) {
+        if (type != null
+                && (ValueReader.isText(type)
+                        || type == NativeType.UUID
+                        || type == NativeType.TIMEUUID)) {
+            type.validate(bytes);
+            return ValueReader.isText(type)
+                    ? new String(bytes, StandardCharsets.UTF_8)
+                    : type.format(bytes);
+        }
+        return hex(bytes);
+    }
+
+    private static String hex(byte[] bytes) {
+        return "0x" + HexFormat.of().formatHex(bytes);
+    }
+
+    private static String formatted(NativeType type, Object value) {
+        byte[] bytes = Objects.requireNonNull(JavaValues.encode(type, value));
+        StringBuilder text = new StringBuilder();
+        LiteralStyle.JSON.scalar(type, bytes, 0, bytes.length, false, text);
+        return text.toString();
+    }
+}

@@ -1,0 +1,407 @@
+package io.helenus.tools.lib.records;
+
+import io.helenus.tools.lib.records.CsvDialect.Escaping;
+import java.io.IOException;
+import java.io.Reader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads CSV: RFC 4180 with any delimiter and quote character, lines that end in LF, CR LF or CR, and inner quotes
+/// either doubled or escaped. One thread.
+///
+/// It skips empty lines; lines of only delimiters and spaces, which spreadsheets write after the last row and people
+/// between rows; and a first line such as `sep=;`, which gives Excel the delimiter.
+///
+/// An unclosed quote would turn the rest of the file into one field. So a record is malformed if its quote is not
+/// closed within a limit of characters or before the end of the input, or is followed by text in a later line. Such a
+/// record ends with the line in which the quote opened, and the next line starts a new one.
+///
+/// With [Escaping#DETECTED], the backslash escapes of `cqlsh` are detected for each field. Its backslashes are ordinary
+/// characters if its first inner quote is not escaped, as in `"[""\n""]"`, or if one of them precedes a character that
+/// needs no escape and none escapes a quote or separator, as in `C:\temp`. A field that is certainly escaped may have
+/// text after its closing quote, which Python's `csv` module appends to it.
+///
+/// No library is used. FastCSV, the best candidate, has no escape character, which the files of Cassandra's COPY need;
+/// it stops at the first malformed record instead of skipping it; and it does not return a record's original text.
+public final class CsvRows implements Rows {
+    private static final int BUFFER_CHARS = 64 << 10;
+    private static final int END = -1;
+    private static final String DELIMITER_LINE = "sep=";
+
+    private final String file;
+    private final Reader in;
+    private final CsvDialect dialect;
+    private final int fieldCharsMax;
+    private final int recordCharsMax;
+    private final Names names;
+    private char[] buffer = new char[BUFFER_CHARS];
+    private int at;
+    private int end;
+    private int recordStart = -1; // -1 between records
+    private long line = 1;
+    private long recordLine = 1;
+    private boolean hasDelimiters; // some record has more than one field
+    private final StringBuilder field = new StringBuilder();
+    private final List<String> fields = new ArrayList<>();
+    private boolean[] quoted = new boolean[16];
+
+    // What the escape characters of the current field were followed by.
+    private int escapedQuotes;
+    private boolean escapesSeparator;
+    private boolean escapesOther;
+
+    /// How whoever reads calls what can be chosen.
+    public record Names(String fieldCharsMax, String escape) {}
+
+    /// @param file its name, for messages
+    /// @param fieldCharsMax of a field in quotes; after as many one of them is taken to be missing
+    /// @param recordCharsMax of a record; one that is longer ends the reading
+    public CsvRows(
+            String file, Reader in, CsvDialect dialect, int fieldCharsMax, int recordCharsMax)
+            throws IOException {
+        this(
+                file,
+                in,
+                dialect,
+                fieldCharsMax,
+                recordCharsMax,
+                new Names("--max-field", "--escape"));
+    }
+
+    /// @param names of the options that may help where a record is none
+    public CsvRows(
+            String file,
+            Reader in,
+            CsvDialect dialect,
+            int fieldCharsMax,
+            int recordCharsMax,
+            Names names)
+            throws IOException {
+        this.names = names;
+        this.file = file;
+        this.in = in;
+        this.dialect = dialect;
+        this.fieldCharsMax = fieldCharsMax;
+        this.recordCharsMax = recordCharsMax;
+        if (peek() == '\uFEFF') {
+            at++; // a byte order mark
+        }
+    }
+
+    @Override
+    public @Nullable RawRow next() throws IOException {
+        while (true) {
+            int c = peek();
+            if (c == END) {
+                return null;
+            }
+            if (c == '\n' || c == '\r') {
+                endLine(take());
+                continue;
+            }
+            if (dialect.comment() != 0 && c == dialect.comment()) {
+                skipLine();
+                continue;
+            }
+            RawRow record = record();
+            if (isDelimiterLine(record)) {
+                continue;
+            }
+            hasDelimiters |= record.fieldCount() > 1;
+            if (!isEmpty(record)) {
+                return record;
+            }
+        }
+    }
+
+    private static boolean isDelimiterLine(RawRow record) {
+        String text = record.text();
+        return record.line() == 1
+                && text.length() == DELIMITER_LINE.length() + 1
+                && text.regionMatches(true, 0, DELIMITER_LINE, 0, DELIMITER_LINE.length());
+    }
+
+    /// If an empty field is null, no row can have no other. In a file of one column, spaces may be a text.
+    private boolean isEmpty(RawRow record) {
+        if (!hasDelimiters || !dialect.nullMarker().isEmpty()) {
+            return false;
+        }
+        String text = record.text();
+        int at = 0;
+        while (at < text.length()
+                && (text.charAt(at) == ' ' || text.charAt(at) == dialect.delimiter())) {
+            at++;
+        }
+        return at == text.length();
+    }
+
+    @Override
+    public long line() {
+        return line;
+    }
+
+    private RawRow record() throws IOException {
+        recordLine = line;
+        fields.clear();
+        recordStart = at;
+        String problem = null;
+        boolean more = true;
+        while (more) {
+            boolean isQuoted = peek() == dialect.quote();
+            field.setLength(0);
+            escapedQuotes = 0;
+            escapesSeparator = false;
+            escapesOther = false;
+            if (isQuoted) {
+                String wrong = quotedField();
+                problem = problem == null ? wrong : problem;
+            } else {
+                plainField();
+            }
+            if (fields.size() == quoted.length) {
+                quoted = Arrays.copyOf(quoted, 2 * quoted.length);
+            }
+            quoted[fields.size()] = isQuoted;
+            fields.add(field.toString());
+            more = peek() == dialect.delimiter();
+            if (more) {
+                at++;
+            }
+        }
+        String raw = new String(buffer, recordStart, at - recordStart);
+        recordStart = -1;
+        if (peek() != END) {
+            endLine(take());
+        }
+        return new RawRow(
+                file,
+                recordLine,
+                raw,
+                fields.toArray(String[]::new),
+                Arrays.copyOf(quoted, fields.size()),
+                problem);
+    }
+
+    private void plainField() throws IOException {
+        int start = at - recordStart;
+        boolean escapes = dialect.escaping() != Escaping.IN_QUOTES;
+        for (int c = peek(); !isFieldEnd(c); c = peek()) {
+            at++;
+            if (escapes && isEscape(c)) {
+                c = peek();
+                noteEscaped(c);
+                if (c == END) {
+                    break;
+                }
+                at++;
+                countLine(c);
+            } else if (escapes && c == dialect.quote() && isUndecided()) {
+                escapes = false;
+                keepBackslashes(start, at - 1);
+            }
+            field.append((char) c);
+        }
+        if (escapes && escapesOther && isUndecided()) {
+            keepBackslashes(start, at);
+        }
+    }
+
+    private boolean isEscape(int c) {
+        return c == dialect.escape() && dialect.escape() != dialect.quote();
+    }
+
+    private void noteEscaped(int c) {
+        if (c == dialect.quote()) {
+            escapedQuotes++;
+        } else if (c != END && isFieldEnd(c)) {
+            escapesSeparator = true;
+        } else if (c != dialect.escape()) {
+            escapesOther = true;
+        }
+    }
+
+    /// Whether the field's backslashes may still turn out to be ordinary characters.
+    private boolean isUndecided() {
+        return dialect.escaping() == Escaping.DETECTED && escapedQuotes == 0 && !escapesSeparator;
+    }
+
+    /// Replaces the field with its raw text.
+    ///
+    /// @param start relative to the record, as the buffer may have moved
+    private void keepBackslashes(int start, int end) {
+        field.setLength(0);
+        field.append(buffer, recordStart + start, end - recordStart - start);
+    }
+
+    /// Whether the quote that was just passed closes an escaped field with stray text after it. If so,
+    /// appends that text.
+    private boolean takesStrayText() throws IOException {
+        boolean isEscaped = escapedQuotes > 1 || escapedQuotes == 1 && escapesOther;
+        if (dialect.escaping() != Escaping.DETECTED || !isEscaped) {
+            return false;
+        }
+        if (peek() == dialect.quote()) {
+            at++;
+            boolean isDoubled = !isFieldEnd(peek());
+            at--;
+            if (isDoubled) {
+                return false;
+            }
+        }
+        while (!isFieldEnd(peek())) {
+            field.append((char) take());
+        }
+        return true;
+    }
+
+    /// Counts the line that a character within a field ends, after it was passed.
+    private void countLine(int c) throws IOException {
+        if (c == '\n' || c == '\r' && peek() != '\n') {
+            line++;
+        }
+    }
+
+    /// @return what is wrong with it, null if nothing is
+    private @Nullable String quotedField() throws IOException {
+        long opened = line;
+        int lineEnd = -1; // of the line in which it opens, from the record's start
+        at++; // the quote
+        int start = at - recordStart;
+        boolean escapes = true;
+        while (true) {
+            int c = peek();
+            if (c == END) {
+                endWithLine(opened, lineEnd);
+                return "the quote that opens in line %d is not closed".formatted(opened);
+            }
+            at++;
+            if (escapes && isEscape(c)) {
+                c = peek();
+                if (c == END) {
+                    continue;
+                }
+                noteEscaped(c);
+                escapesSeparator = false; // between quotes a separator needs no escape
+                escapesOther |= isFieldEnd(c);
+                at++;
+            } else if (c == dialect.quote()) {
+                if (escapes && isUndecided() && (escapesOther || peek() == dialect.quote())) {
+                    escapes = false;
+                    keepBackslashes(start, at - 1);
+                } else if (line == opened && takesStrayText()) {
+                    return null;
+                }
+                if (peek() != dialect.quote()) {
+                    return afterQuote(opened, lineEnd);
+                }
+                at++;
+            }
+            if (lineEnd < 0 && (c == '\n' || c == '\r')) {
+                lineEnd = at - 1 - recordStart;
+            }
+            if (field.length() == fieldCharsMax) {
+                endWithLine(opened, lineEnd);
+                return "the quote that opens in line %d is not closed within %d characters (%s)"
+                        .formatted(opened, fieldCharsMax, names.fieldCharsMax());
+            }
+            countLine(c);
+            field.append((char) c);
+        }
+    }
+
+    /// Text that follows a quote in a later line shows that it is the first quote of another field, and
+    /// that the one before was never closed.
+    private @Nullable String afterQuote(long opened, int lineEnd) throws IOException {
+        if (isFieldEnd(peek())) {
+            return null;
+        }
+        if (line == opened) {
+            while (!isFieldEnd(peek())) {
+                at++;
+            }
+            return "text follows the end of a quoted field: are quotes escaped (%s)?"
+                    .formatted(names.escape());
+        }
+        long closed = line;
+        endWithLine(opened, lineEnd);
+        return "the quote that opens in line %d is not closed before line %d, where text follows it"
+                .formatted(opened, closed);
+    }
+
+    private boolean isFieldEnd(int c) {
+        return c == END || c == dialect.delimiter() || c == '\n' || c == '\r';
+    }
+
+    /// Lets the record end with the line in which a quote opened that is missing its other one, so that
+    /// the lines after it are read as what they are.
+    private void endWithLine(long opened, int lineEnd) throws IOException {
+        if (lineEnd < 0) {
+            toLineEnd();
+            return;
+        }
+        at = recordStart + lineEnd;
+        line = opened;
+    }
+
+    private void toLineEnd() throws IOException {
+        int c = peek();
+        while (c != END && c != '\n' && c != '\r') {
+            at++;
+            c = peek();
+        }
+    }
+
+    private void skipLine() throws IOException {
+        recordStart = -1;
+        toLineEnd();
+        if (peek() != END) {
+            endLine(take());
+        }
+    }
+
+    private void endLine(int c) throws IOException {
+        line++;
+        if (c == '\r' && peek() == '\n') {
+            at++;
+        }
+    }
+
+    private int take() {
+        return buffer[at++];
+    }
+
+    private int peek() throws IOException {
+        return at < end || fill() ? buffer[at] : END;
+    }
+
+    /// Keeps the record that is being read in one piece.
+    private boolean fill() throws IOException {
+        int kept = recordStart >= 0 ? recordStart : at;
+        int length = end - kept;
+        if (length == buffer.length) {
+            if (length >= recordCharsMax) {
+                throw Rows.tooLong(file, recordLine, recordCharsMax);
+            }
+            buffer = Arrays.copyOf(buffer, Math.min(2 * length, recordCharsMax));
+        }
+        if (kept > 0) {
+            System.arraycopy(buffer, kept, buffer, 0, length);
+            at -= kept;
+            end -= kept;
+            recordStart = recordStart >= 0 ? 0 : -1;
+        }
+        int read = in.read(buffer, end, buffer.length - end);
+        if (read <= 0) {
+            return false;
+        }
+        end += read;
+        return true;
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

@@ -1,0 +1,76 @@
+package io.helenus.tools.lib.records;
+
+import org.jspecify.annotations.Nullable;
+
+/// A record with its original text from the input. Must not be modified.
+public final class RawRow {
+    private static final String[] NO_FIELDS = {};
+    private static final boolean[] NO_QUOTES = {};
+
+    private final String file;
+    private final long line;
+    private final String text;
+    private final String[] fields;
+    private final boolean[] quoted;
+    private final @Nullable String problem;
+
+    /// @param text all of it, for the file of rejects
+    /// @param fields of CSV
+    /// @param quoted for each field, whether it stood in quotes
+    /// @param problem why it is none; null if it looks like one
+    RawRow(
+            String file,
+            long line,
+            String text,
+            String[] fields,
+            boolean[] quoted,
+            @Nullable String problem) {
+        this.file = file;
+        this.line = line;
+        this.text = text;
+        this.fields = fields;
+        this.quoted = quoted;
+        this.problem = problem;
+    }
+
+    /// An object of JSON.
+    RawRow(String file, long line, String text) {
+        this(file, line, text, NO_FIELDS, NO_QUOTES, null);
+    }
+
+    /// A record of a binary input, converted to a JSON object.
+    ///
+    /// @param problem why it cannot be a row, or null
+    public static RawRow ofJson(String file, long number, String text, @Nullable String problem) {
+        return new RawRow(file, number, text, NO_FIELDS, NO_QUOTES, problem);
+    }
+
+    public String place() {
+        return file + ":" + line;
+    }
+
+    public long line() {
+        return line;
+    }
+
+    public String text() {
+        return text;
+    }
+
+    /// None if it is JSON.
+    public int fieldCount() {
+        return fields.length;
+    }
+
+    public String field(int index) {
+        return fields[index];
+    }
+
+    public boolean isQuoted(int index) {
+        return quoted[index];
+    }
+
+    public @Nullable String problem() {
+        return problem;
+    }
+}

@@ -1,0 +1,14 @@
+/// Splits input files into records for `COPY FROM` and `helenus bulk`; the values in a record are parsed
+/// by [io.helenus.tools.lib.values.ValueReader]. Each reader is used by the one thread that reads the input.
+///
+/// | class                | job                                                                    |
+/// |----------------------|------------------------------------------------------------------------|
+/// | [Inputs]             | opens a file: gzip, Zstandard, byte order marks, strict decoding       |
+/// | [CsvRows]            | splits CSV in a [CsvDialect]; a malformed record carries its problem   |
+/// | [JsonRows]           | finds JSON objects, one a line or in an array                          |
+/// | [ReplayedRows]       | lets the first records be inspected before they are read               |
+/// | [LocatedRows]        | adds file and line to read errors                                      |
+@NullMarked
+package io.helenus.tools.lib.records;
+
+import org.jspecify.annotations.NullMarked;

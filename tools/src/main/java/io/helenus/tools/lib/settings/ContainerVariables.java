@@ -1,0 +1,103 @@
+package io.helenus.tools.lib.settings;
+
+import io.helenus.engine.config.SettingNote;
+import io.helenus.engine.config.Settings;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/// Applies the environment variables and defaults of Cassandra's official container image. They override the settings
+/// file. Outside the Helenus image they are not read, because applications use the same names for their drivers.
+public final class ContainerVariables {
+    /// The variable that the image sets to `true`.
+    public static final String ENABLED = "HELENUS_CONTAINER";
+
+    private static final String PREFIX = "CASSANDRA_";
+    private static final String AUTO = "auto";
+    private static final String LISTEN_ADDRESS = "listen_address";
+    private static final String RPC_ADDRESS = "rpc_address";
+    private static final String DATA_CENTER = "data_center";
+    private static final Set<String> STOCK_SEEDS = Set.of("127.0.0.1", "127.0.0.1:7000");
+
+    /// Setting names, by the name of the variable without its prefix and in lower case.
+    private static final Map<String, String> SETTINGS =
+            Map.of(
+                    "cluster_name", "cluster_name",
+                    "seeds", "seeds",
+                    "num_tokens", "num_tokens",
+                    "endpoint_snitch", "endpoint_snitch",
+                    "dc", DATA_CENTER,
+                    "rack", "rack",
+                    "listen_address", LISTEN_ADDRESS,
+                    "broadcast_address", "broadcast_address",
+                    "rpc_address", RPC_ADDRESS,
+                    "broadcast_rpc_address", "broadcast_rpc_address");
+
+    private ContainerVariables() {}
+
+    /// @param file the settings file that the builder has read
+    /// @param ownAddress the address that `auto` stands for
+    public static void apply(
+            Settings.Builder builder,
+            Map<String, String> variables,
+            Optional<Path> file,
+            Supplier<InetAddress> ownAddress) {
+        if (!Boolean.parseBoolean(variables.get(ENABLED))) {
+            return;
+        }
+        if (isStock(builder, LISTEN_ADDRESS)) {
+            builder.set(LISTEN_ADDRESS, ownAddress.get().getHostAddress());
+            if (STOCK_SEEDS.contains(builder.given("seeds").orElse(""))) {
+                builder.set("seeds", ""); // the seed was this node, which no longer listens there
+            }
+        }
+        if (isStock(builder, RPC_ADDRESS)) {
+            builder.set(RPC_ADDRESS, "0.0.0.0");
+        }
+        new TreeMap<>(variables)
+                .forEach((variable, value) -> {
+                    if (variable.startsWith(PREFIX) && !value.isBlank()) {
+                        apply(builder, variable, value.strip(), ownAddress);
+                    }
+                });
+        // The official image has a cassandra-rackdc.properties with dc1 and rack1.
+        boolean readsRackDc =
+                builder.given("endpoint_snitch").orElse("").endsWith("GossipingPropertyFileSnitch");
+        boolean hasRackDc =
+                file.map(path -> Files.exists(path.resolveSibling("cassandra-rackdc.properties")))
+                        .orElse(false);
+        if (readsRackDc && !hasRackDc && !builder.isSet(DATA_CENTER)) {
+            builder.set(DATA_CENTER, "dc1");
+        }
+    }
+
+    /// Whether the address is unset, or as in the stock `cassandra.yaml`, where nothing outside could connect.
+    private static boolean isStock(Settings.Builder builder, String address) {
+        return builder.given(address).orElse("localhost").equals("localhost");
+    }
+
+    private static void apply(
+            Settings.Builder builder,
+            String variable,
+            String value,
+            Supplier<InetAddress> ownAddress) {
+        String setting = SETTINGS.get(variable.substring(PREFIX.length()).toLowerCase(Locale.ROOT));
+        if (setting == null) {
+            // Not an error: Kubernetes defines such variables for a service named "cassandra".
+            builder.note(
+                    SettingNote.ignored(variable, "the container does not read this variable"));
+            return;
+        }
+        boolean isAuto = setting.endsWith("_address") && value.equals(AUTO);
+        builder.set(
+                setting,
+                isAuto ? ownAddress.get().getHostAddress() : value,
+                "variable " + variable);
+    }
+}

@@ -1,0 +1,71 @@
+package io.helenus.tools.lib.values;
+
+import io.helenus.tools.lib.values.NumberForm.Evidence;
+import org.jspecify.annotations.Nullable;
+
+/// Collects evidence of a column's value formats from its first values. One thread.
+public final class FormSample {
+    /// So many times as many blobs in hexadecimals make the others wrong ones.
+    private static final int HEX_TO_BASE64 = 10;
+
+    private boolean hasNumbers;
+    private int withPoint;
+    private int withComma;
+    private int groups;
+    private int blobs;
+    private int hex;
+    private int base64;
+    private int base64Alone; // without those that may be hexadecimals
+
+    void number(String text) {
+        hasNumbers = true;
+        switch (NumberForm.shape(text)) {
+            case POINT -> {
+                withPoint++;
+                groups += text.indexOf(',') >= 0 ? 1 : 0;
+            }
+            case COMMA -> {
+                withComma++;
+                groups += text.indexOf('.') >= 0 ? 1 : 0;
+            }
+            case PLAIN, EITHER_WITH_POINT, EITHER_WITH_COMMA -> {}
+        }
+    }
+
+    void blob(String text) {
+        if (PythonBytes.isOne(text)) {
+            return; // whatever the others are
+        }
+        blobs++;
+        boolean isHex = BlobForm.isHex(text);
+        boolean isBase64 = BlobForm.isBase64(text);
+        hex += isHex ? 1 : 0;
+        base64 += isBase64 ? 1 : 0;
+        base64Alone += isBase64 && !isHex && !BlobForm.isBareHex(text) ? 1 : 0;
+    }
+
+    public boolean hasNumbers() {
+        return hasNumbers;
+    }
+
+    /// How the numbers are written; null if none of them shows it.
+    public @Nullable NumberForm numbers() {
+        if (withComma > withPoint) {
+            return new NumberForm(',', Evidence.SEEN);
+        }
+        return withPoint > 0 ? new NumberForm('.', Evidence.SEEN) : null;
+    }
+
+    /// Whether digits are grouped by the mark that is not the decimal one, as in `1,234.50`.
+    public boolean hasGroups() {
+        return groups > 0;
+    }
+
+    /// Of blobs in Base64 one in 4096 begins with `0x`: few that do say less than one that does not.
+    public BlobForm blobForm() {
+        if (base64 == blobs && base64Alone > 0 && base64Alone >= hex) {
+            return BlobForm.BASE64;
+        }
+        return hex > HEX_TO_BASE64 * base64Alone ? BlobForm.HEX : BlobForm.UNKNOWN;
+    }
+}

@@ -1,7 +1,0 @@
-package io.helenus.tools.values;
-
-/// The formats of a column's values, for the types that have several. Any thread.
-public record ColumnForms(NumberSyntax numbers, BlobForm blobs) {
-    /// As CQL has them.
-    static final ColumnForms CQL = new ColumnForms(NumberForm.STANDARD, BlobForm.CQL);
-}

@@ -1,5 +1,0 @@
-/// Tests of `helenus backup` against nodes of this process.
-@NullMarked
-package io.helenus.tools.backup;
-
-import org.jspecify.annotations.NullMarked;

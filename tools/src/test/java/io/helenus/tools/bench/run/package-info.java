@@ -1,5 +1,0 @@
-/// Tests of the schedule at a fixed rate.
-@NullMarked
-package io.helenus.tools.bench.run;
-
-import org.jspecify.annotations.NullMarked;

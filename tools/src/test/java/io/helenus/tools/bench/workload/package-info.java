@@ -1,5 +1,0 @@
-/// Tests of the generated keys and values.
-@NullMarked
-package io.helenus.tools.bench.workload;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Tests of what `helenus node` prints.
+@NullMarked
+package io.helenus.tools.command.nodetool;
+
+import org.jspecify.annotations.NullMarked;
