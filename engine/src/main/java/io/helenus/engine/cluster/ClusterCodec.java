@@ -257,7 +257,7 @@ public final class ClusterCodec {
                         () -> Map.entry(in.uuid("a proposal"), in.i64("its epoch")));
         in.requireAscending("proposals", recent.stream().map(Map.Entry::getValue).toList());
         Schema schema = schema(in, views);
-        RowPlaces rows = format > 1 ? rows(in) : new RowPlaces(false, new TreeMap<>());
+        DataPlacement rows = format > 1 ? rows(in) : new DataPlacement(false, new TreeMap<>());
         boolean isLevelThree = featureLevel >= FeatureLevel.THREE;
         TopologyOperations operations =
                 isLevelThree ? TopologyCodec.readOperations(in) : TopologyOperations.NONE;
@@ -293,7 +293,7 @@ public final class ClusterCodec {
         return state;
     }
 
-    private static RowPlaces rows(ClusterInput in) {
+    private static DataPlacement rows(ClusterInput in) {
         boolean areOnRing = in.u8("whether rows are placed") != 0;
         List<Map.Entry<String, Relocation>> found =
                 in.list(
@@ -304,7 +304,7 @@ public final class ClusterCodec {
         in.requireAscending("relocations", found.stream().map(Map.Entry::getKey).toList());
         TreeMap<String, Relocation> relocations = new TreeMap<>();
         found.forEach(each -> relocations.put(each.getKey(), each.getValue()));
-        return new RowPlaces(areOnRing, relocations);
+        return new DataPlacement(areOnRing, relocations);
     }
 
     private static Relocation relocation(ClusterInput in) {

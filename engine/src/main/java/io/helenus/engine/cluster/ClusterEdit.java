@@ -37,7 +37,7 @@ final class ClusterEdit {
     private final TreeSet<UUID> members;
     private Schema schema;
     private RoleCatalog roles;
-    private RowPlaces rows;
+    private DataPlacement rows;
     private int featureLevel;
     private final TopologyEdit topology;
 
@@ -67,7 +67,7 @@ final class ClusterEdit {
         return roles;
     }
 
-    RowPlaces rows() {
+    DataPlacement rows() {
         return rows;
     }
 
@@ -120,7 +120,7 @@ final class ClusterEdit {
             }
             case AddMember(UUID hostId) -> addMember(hostId);
             case RemoveMember(UUID hostId) -> removeMember(hostId);
-            case PlaceRows() -> rows = RowPlaces.ON_RING;
+            case PlaceRows() -> rows = DataPlacement.ON_RING;
             case Relocate(String keyspace) -> relocate(keyspace);
             case ClusterTransformation.Operation change -> topology.apply(change);
         }
@@ -207,7 +207,7 @@ final class ClusterEdit {
         } else {
             relocations.put(keyspace, next);
         }
-        rows = new RowPlaces(rows.areOnRing(), relocations);
+        rows = new DataPlacement(rows.areOnRing(), relocations);
     }
 
     /// Checks all but the tokens of a new node.

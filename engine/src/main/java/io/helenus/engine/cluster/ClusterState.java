@@ -42,7 +42,7 @@ public final class ClusterState {
     private final NavigableMap<UUID, ClusterNode> nodes;
     private final SortedSet<UUID> members;
     private final Map<UUID, Long> recentProposals; // the oldest first
-    private final RowPlaces rows;
+    private final DataPlacement rows;
     private final TopologyOperations operations;
     private final RoleCatalog roles;
     private final int featureLevel;
@@ -57,7 +57,7 @@ public final class ClusterState {
             NavigableMap<UUID, ClusterNode> nodes,
             SortedSet<UUID> members,
             Map<UUID, Long> recentProposals,
-            RowPlaces rows,
+            DataPlacement rows,
             TopologyOperations operations,
             RoleCatalog roles,
             int featureLevel) {
@@ -102,7 +102,7 @@ public final class ClusterState {
                 nodes,
                 members,
                 Map.of(),
-                RowPlaces.ON_RING,
+                DataPlacement.ON_RING,
                 TopologyOperations.NONE,
                 RoleCatalog.EMPTY,
                 Release.of(first).featureLevel());
@@ -214,7 +214,7 @@ public final class ClusterState {
         return rows.areOnRing();
     }
 
-    RowPlaces rows() {
+    DataPlacement rows() {
         return rows;
     }
 

@@ -1,9 +1,9 @@
 package io.helenus.engine.compaction;
 
 import io.helenus.engine.compaction.TableCompaction.Overlapping;
+import io.helenus.engine.storage.OverlapTimestamps;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.TableStore;
-import io.helenus.engine.storage.TimestampsOutside;
 import io.helenus.engine.storage.read.FileRuns;
 import io.helenus.engine.storage.read.RunCursor;
 import io.helenus.engine.storage.verification.Arrivals;
@@ -51,8 +51,8 @@ final class CompactionJob {
             Compactions.Kind kind,
             List<SSTable> files,
             List<SSTable> expired,
-            OutputCut cut,
-            Pick.Target target,
+            OutputBoundaries cut,
+            CompactionCandidate.Target target,
             Overlapping overlapping,
             @Nullable List<OwnedTokens.Range> owned) {
         Plan {
@@ -101,7 +101,7 @@ final class CompactionJob {
             List<RunCursor> sources,
             MergeCursor merge,
             RowCursor top,
-            TimestampsOutside outside,
+            OverlapTimestamps outside,
             Purge purge,
             List<SSTable> shadowing,
             CompactionOutput output) {}
@@ -345,7 +345,7 @@ final class CompactionJob {
     private Work open(long nowSeconds) {
         List<RunCursor> sources = new ArrayList<>();
         MergeCursor merge = merge(plan.files(), sources);
-        TimestampsOutside outside = new TimestampsOutside(table, plan.all());
+        OverlapTimestamps outside = new OverlapTimestamps(table, plan.all());
         boolean repaired = repairedAt() > 0;
         Purge purge =
                 new Purge(

@@ -39,12 +39,12 @@ public final class CompactionManager implements Compactions {
     private final CompactionEnvironment environment;
     private final CompactionRecords records;
     private final Throttle throttle;
-    private final PlanMaker planMaker;
-    private final DiskRoom room;
+    private final CompactionPlanner planMaker;
+    private final DiskSpaceBudget room;
 
     // Guarded by this.
     private final Map<UUID, TableState> tables = new TreeMap<>();
-    private final AskedQueue asked = new AskedQueue();
+    private final OperatorRequestQueue asked = new OperatorRequestQueue();
     private final Map<UUID, Running> running = new LinkedHashMap<>();
     private int concurrency;
     private int throughput;
@@ -57,7 +57,7 @@ public final class CompactionManager implements Compactions {
     private CompletableFuture<Void> idle = CompletableFuture.completedFuture(null);
 
     /// @param by who asked for it, or null
-    private record Running(CompactionJob job, TableState table, @Nullable Asked by) {}
+    private record Running(CompactionJob job, TableState table, @Nullable OperatorRequest by) {}
 
     /// @param concurrency compactions at a time
     /// @param throughputMiB per second, for all together; 0 is no limit
@@ -79,8 +79,8 @@ public final class CompactionManager implements Compactions {
                                 storage.options()
                                         .dataDirectory()
                                         .resolveSibling(CompactionHistory.FILE_NAME)));
-        planMaker = new PlanMaker(environment);
-        room = new DiskRoom(this::bytesAhead, environment.listener());
+        planMaker = new CompactionPlanner(environment);
+        room = new DiskSpaceBudget(this::bytesAhead, environment.listener());
     }
 
     // ---- From the node
@@ -105,7 +105,7 @@ public final class CompactionManager implements Compactions {
 
     /// The table is about to be dropped: ends what runs on it.
     public void forget(TableStore store) {
-        List<Asked> done;
+        List<OperatorRequest> done;
         synchronized (this) {
             tables.remove(store.name().id());
             asked.cancel(store);
@@ -114,7 +114,7 @@ public final class CompactionManager implements Compactions {
                     .forEach(this::stop);
             done = asked.takeDone();
         }
-        done.forEach(Asked::complete);
+        done.forEach(OperatorRequest::complete);
     }
 
     /// To be called when a table's files have changed. Does not block.
@@ -148,7 +148,7 @@ public final class CompactionManager implements Compactions {
     ///
     /// @return completed when none runs any more
     public CompletableFuture<Void> close() {
-        List<Asked> done;
+        List<OperatorRequest> done;
         CompletableFuture<Void> ended;
         synchronized (this) {
             closed = true;
@@ -160,7 +160,7 @@ public final class CompactionManager implements Compactions {
             }
             ended = idle;
         }
-        done.forEach(Asked::complete);
+        done.forEach(OperatorRequest::complete);
         return ended;
     }
 
@@ -201,15 +201,15 @@ public final class CompactionManager implements Compactions {
 
     private void startAsked() {
         while (true) {
-            List<Asked> done;
+            List<OperatorRequest> done;
             boolean started = false;
             synchronized (this) {
-                for (Asked each : asked.ready()) {
+                for (OperatorRequest each : asked.ready()) {
                     started |= startNext(each);
                 }
                 done = asked.takeDone();
             }
-            done.forEach(Asked::complete);
+            done.forEach(OperatorRequest::complete);
             if (!started && done.isEmpty()) {
                 return;
             }
@@ -217,7 +217,7 @@ public final class CompactionManager implements Compactions {
     }
 
     /// Under the lock.
-    private boolean startNext(Asked each) {
+    private boolean startNext(OperatorRequest each) {
         try {
             while (!closed && running.size() < concurrency && !each.remaining().isEmpty()) {
                 Plan plan = each.remaining().remove();
@@ -251,12 +251,12 @@ public final class CompactionManager implements Compactions {
                 }
             }
         }
-        List<Wanted> wanted = new ArrayList<>();
+        List<PendingCompaction> wanted = new ArrayList<>();
         for (TableState table : dirty) {
             if (table.store.isClosed()) {
                 continue;
             }
-            List<Wanted> ofTable;
+            List<PendingCompaction> ofTable;
             try {
                 ofTable = planMaker.wanted(table, room.bytes(table.store));
             } catch (RuntimeException e) {
@@ -274,15 +274,17 @@ public final class CompactionManager implements Compactions {
             }
             wanted.addAll(ofTable);
         }
-        wanted.sort(Comparator.comparingDouble((Wanted each) -> each.pick().urgency()).reversed());
-        for (Wanted each : wanted) {
+        wanted.sort(
+                Comparator.comparingDouble((PendingCompaction each) -> each.pick().urgency())
+                        .reversed());
+        for (PendingCompaction each : wanted) {
             startIfRoom(each);
         }
     }
 
-    private void startIfRoom(Wanted wanted) {
+    private void startIfRoom(PendingCompaction wanted) {
         TableState table = wanted.table();
-        Pick.Target target = wanted.pick().target();
+        CompactionCandidate.Target target = wanted.pick().target();
         List<SSTable> files =
                 target.moves()
                         ? wanted.files()
@@ -334,7 +336,7 @@ public final class CompactionManager implements Compactions {
     // ---- Running
 
     /// Under the lock; the files have been reserved.
-    private void start(TableState table, Plan plan, @Nullable Asked by) {
+    private void start(TableState table, Plan plan, @Nullable OperatorRequest by) {
         CompactionJob job =
                 new CompactionJob(
                         environment.uuids().get(),
@@ -397,7 +399,7 @@ public final class CompactionManager implements Compactions {
         TableState table = each.table();
         table.store.unreserve(job.plan().all());
         records.noteEnd(job, state);
-        List<Asked> done;
+        List<OperatorRequest> done;
         CompletableFuture<Void> nothingRuns = null;
         synchronized (this) {
             running.remove(job.id());
@@ -406,7 +408,7 @@ public final class CompactionManager implements Compactions {
             if (state == CompactionJob.State.FAILED) {
                 rest(table);
             }
-            Asked by = each.by();
+            OperatorRequest by = each.by();
             if (by != null) {
                 by.running--;
                 by.outcome = by.outcome.plus(outcome(job, state));
@@ -417,7 +419,7 @@ public final class CompactionManager implements Compactions {
                 nothingRuns = idle;
             }
         }
-        done.forEach(Asked::complete);
+        done.forEach(OperatorRequest::complete);
         if (nothingRuns != null) {
             nothingRuns.complete(null);
         }
@@ -465,7 +467,8 @@ public final class CompactionManager implements Compactions {
                 table,
                 state ->
                         planMaker.userDefined(
-                                state, PlanMaker.intact(state).stream().filter(chosen).toList()));
+                                state,
+                                CompactionPlanner.intact(state).stream().filter(chosen).toList()));
     }
 
     @Override
@@ -503,13 +506,13 @@ public final class CompactionManager implements Compactions {
 
     private CompletableFuture<Outcome> ask(
             Kind kind, TableStore store, Function<TableState, List<Plan>> prepare) {
-        Asked added;
+        OperatorRequest added;
         synchronized (this) {
             TableState table = tables.get(store.name().id());
             if (table == null || closed) {
                 throw new IllegalStateException("Table " + store + " is not compacted");
             }
-            added = new Asked(kind, table, prepare);
+            added = new OperatorRequest(kind, table, prepare);
             asked.add(added);
         }
         plan();
@@ -519,7 +522,7 @@ public final class CompactionManager implements Compactions {
     @Override
     public int stop(Kind kind) {
         int count;
-        List<Asked> done;
+        List<OperatorRequest> done;
         synchronized (this) {
             count = asked.cancel(kind);
             for (Running each : running.values()) {
@@ -530,7 +533,7 @@ public final class CompactionManager implements Compactions {
             }
             done = asked.takeDone();
         }
-        done.forEach(Asked::complete);
+        done.forEach(OperatorRequest::complete);
         return count;
     }
 

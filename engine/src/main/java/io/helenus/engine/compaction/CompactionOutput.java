@@ -42,7 +42,7 @@ final class CompactionOutput implements AutoCloseable {
     CompactionOutput(
             TableStore table,
             SSTableOptions options,
-            OutputCut cut,
+            OutputBoundaries cut,
             int level,
             BooleanSupplier hasDropped) {
         this.hasDropped = hasDropped;

@@ -65,7 +65,7 @@ final class CompactionRecords {
     }
 
     private void noteDone(CompactionJob job) {
-        Pick.Target target = job.plan().target();
+        CompactionCandidate.Target target = job.plan().target();
         if (target.moves()) { // that is an edit of the manifest, and no compaction
             int files = job.plan().files().size();
             environment

@@ -22,9 +22,9 @@ sealed interface CompactionStrategy
     /// @param flushBytes size of flushed files; 0 if none is known
     /// @param roomBytes that a compaction may take on the disk
     record Situation(
-            List<FileFacts> idle,
-            List<FileFacts> all,
-            List<FileFacts> whole,
+            List<SSTableStats> idle,
+            List<SSTableStats> all,
+            List<SSTableStats> whole,
             long nowSeconds,
             long gcBefore,
             boolean checkExpired,
@@ -37,13 +37,13 @@ sealed interface CompactionStrategy
             whole = List.copyOf(whole);
         }
 
-        Situation without(Collection<FileFacts> chosen) {
-            List<FileFacts> left = new ArrayList<>(idle);
+        Situation without(Collection<SSTableStats> chosen) {
+            List<SSTableStats> left = new ArrayList<>(idle);
             left.removeAll(chosen);
             return withIdle(left);
         }
 
-        Situation withIdle(List<FileFacts> others) {
+        Situation withIdle(List<SSTableStats> others) {
             return new Situation(
                     others,
                     all,
@@ -77,11 +77,11 @@ sealed interface CompactionStrategy
     }
 
     /// Compactions that are wanted now, the most urgent first. No file is in two of them.
-    List<Pick> picks(Situation situation);
+    List<CompactionCandidate> picks(Situation situation);
 
     /// All of a table, or of one of its groups.
-    List<Pick> major(List<FileFacts> files, boolean splitOutput);
+    List<CompactionCandidate> major(List<SSTableStats> files, boolean splitOutput);
 
     /// How the result of compacting these files is to be cut.
-    OutputCut cut(List<FileFacts> files);
+    OutputBoundaries cut(List<SSTableStats> files);
 }

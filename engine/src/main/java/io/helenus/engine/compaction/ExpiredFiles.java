@@ -7,15 +7,15 @@ import java.util.List;
 final class ExpiredFiles {
     private ExpiredFiles() {}
 
-    static List<FileFacts> find(CompactionStrategy.Situation now, boolean ignoreOverlaps) {
+    static List<SSTableStats> find(CompactionStrategy.Situation now, boolean ignoreOverlaps) {
         return now.idle().stream()
                 .filter(file -> file.maxDropTime() < now.gcBefore())
                 .filter(file -> ignoreOverlaps || shadowsNothing(file, now))
                 .toList();
     }
 
-    private static boolean shadowsNothing(FileFacts file, CompactionStrategy.Situation now) {
-        for (FileFacts other : now.whole()) {
+    private static boolean shadowsNothing(SSTableStats file, CompactionStrategy.Situation now) {
+        for (SSTableStats other : now.whole()) {
             boolean mayLive = other.damaged() || other.maxDropTime() >= now.gcBefore();
             if (mayLive
                     && file.overlaps(other)

@@ -16,7 +16,7 @@ final class LevelSizes {
         this.options = options;
         long bytes = 0;
         for (int level = 1; level <= Levels.HIGHEST; level++) {
-            bytes += Pick.bytes(levels.level(level));
+            bytes += CompactionCandidate.bytes(levels.level(level));
         }
         top = Math.max(levels.highest(), options.levelFor(bytes));
         for (int level = 1; level <= Levels.HIGHEST; level++) {

@@ -27,9 +27,9 @@ final class LeveledPlan {
 
     private static final int PICKS_PER_LEVEL_MAX = 32;
 
-    private static final Comparator<FileFacts> OLDEST_FIRST =
-            Comparator.comparingLong(FileFacts::maxTimestamp)
-                    .thenComparingLong(FileFacts::generation);
+    private static final Comparator<SSTableStats> OLDEST_FIRST =
+            Comparator.comparingLong(SSTableStats::maxTimestamp)
+                    .thenComparingLong(SSTableStats::generation);
 
     private final LeveledStrategy strategy;
     private final StrategyOptions.Leveled options;
@@ -41,9 +41,9 @@ final class LeveledPlan {
     private final Set<Long> free = new HashSet<>();
 
     /// Files that compactions have now.
-    private final List<FileFacts> busy;
+    private final List<SSTableStats> busy;
 
-    private final List<Pick> picks = new ArrayList<>();
+    private final List<CompactionCandidate> picks = new ArrayList<>();
 
     LeveledPlan(LeveledStrategy strategy, Situation situation) {
         this.strategy = strategy;
@@ -58,7 +58,7 @@ final class LeveledPlan {
                         .toList();
     }
 
-    List<Pick> make() {
+    List<CompactionCandidate> make() {
         place();
         IntStream.rangeClosed(0, Levels.HIGHEST - 1)
                 .boxed()
@@ -83,7 +83,7 @@ final class LeveledPlan {
     /// A level is due from 1 on; level 0 is so when it has `min_threshold` files, or so many times what
     /// level 1 may grow to.
     private double urgency(int level) {
-        double bytes = Pick.bytes(levels.level(level));
+        double bytes = CompactionCandidate.bytes(levels.level(level));
         if (level > 0) {
             return bytes <= sizes.bytesMax(level) ? 0 : bytes / sizes.bytesMax(level);
         }
@@ -91,15 +91,15 @@ final class LeveledPlan {
         return Math.max(levels.level(0).size(), bytes / options.bytesMax(1)) / threshold;
     }
 
-    private boolean areFree(List<FileFacts> files) {
+    private boolean areFree(List<SSTableStats> files) {
         return files.stream().allMatch(file -> free.contains(file.generation()));
     }
 
-    private void take(List<FileFacts> files) {
+    private void take(List<SSTableStats> files) {
         files.forEach(file -> free.remove(file.generation()));
     }
 
-    private void add(Pick pick) {
+    private void add(CompactionCandidate pick) {
         take(pick.files());
         picks.add(pick);
     }
@@ -118,8 +118,8 @@ final class LeveledPlan {
         if (!options.moves() || !areFree(levels.level(0))) {
             return;
         }
-        List<FileFacts> large = new ArrayList<>();
-        for (FileFacts file : levels.level(0)) {
+        List<SSTableStats> large = new ArrayList<>();
+        for (SSTableStats file : levels.level(0)) {
             boolean fits = large.isEmpty() || large.getLast().lastToken() < file.firstToken();
             if (fits && 2 * file.bytes() >= options.fileBytes()) {
                 large.add(file);
@@ -128,8 +128,8 @@ final class LeveledPlan {
         if (large.isEmpty()) {
             return;
         }
-        int target = Math.max(sizes.top(), options.levelFor(Pick.bytes(large)));
-        List<FileFacts> placed =
+        int target = Math.max(sizes.top(), options.levelFor(CompactionCandidate.bytes(large)));
+        List<SSTableStats> placed =
                 large.stream()
                         .filter(file -> overlapping(target, target, file, file).isEmpty())
                         .filter(file -> busy.stream().noneMatch(file::overlaps)) // see above
@@ -141,22 +141,22 @@ final class LeveledPlan {
 
     private void raiseFlushed() {
         double urgency = asFiles(urgency(0));
-        List<FileFacts> flushed =
+        List<SSTableStats> flushed =
                 levels.level(0).stream()
                         .filter(file -> free.contains(file.generation()))
                         .sorted(OLDEST_FIRST)
                         .toList();
         int filesMax = options.tiers().maxThreshold();
-        List<FileFacts> oldest = flushed.subList(0, Math.min(filesMax, flushed.size()));
-        boolean isWorthIt = Pick.bytes(flushed) >= options.fileBytes();
+        List<SSTableStats> oldest = flushed.subList(0, Math.min(filesMax, flushed.size()));
+        boolean isWorthIt = CompactionCandidate.bytes(flushed) >= options.fileBytes();
         if (isWorthIt && flushed.size() == levels.level(0).size()) {
-            Pick upwards = upwards(oldest, urgency);
+            CompactionCandidate upwards = upwards(oldest, urgency);
             if (upwards != null) {
                 add(upwards);
             }
         }
         if (!isWorthIt || flushed.size() > filesMax) {
-            List<FileFacts> similar =
+            List<SSTableStats> similar =
                     SizeTieredStrategy.interesting(
                             flushed.stream()
                                     .filter(file -> free.contains(file.generation()))
@@ -164,48 +164,50 @@ final class LeveledPlan {
                             options.tiers());
             if (!similar.isEmpty()) {
                 add(
-                        new Pick(
+                        new CompactionCandidate(
                                 Compactions.Kind.COMPACTION,
                                 similar,
                                 List.of(),
-                                OutputCut.NONE,
+                                OutputBoundaries.NONE,
                                 urgency,
-                                new Pick.Target(0, false, false, sizes.filterShare(0))));
+                                new CompactionCandidate.Target(
+                                        0, false, false, sizes.filterShare(0))));
             }
         }
     }
 
     /// Merges as many of the oldest files as there is room for into the levels above.
-    private @Nullable Pick upwards(List<FileFacts> oldest, double urgency) {
+    private @Nullable CompactionCandidate upwards(List<SSTableStats> oldest, double urgency) {
         for (int count = oldest.size(); count > 0; count /= 2) {
-            List<FileFacts> files = new ArrayList<>(oldest.subList(0, count));
-            int target = sizes.levelFor(Pick.bytes(files), EXCESS_MAX);
-            FileFacts first = min(files);
-            FileFacts last = max(files);
-            List<FileFacts> above = overlapping(1, target, first, last);
+            List<SSTableStats> files = new ArrayList<>(oldest.subList(0, count));
+            int target = sizes.levelFor(CompactionCandidate.bytes(files), EXCESS_MAX);
+            SSTableStats first = min(files);
+            SSTableStats last = max(files);
+            List<SSTableStats> above = overlapping(1, target, first, last);
             if (!areFree(above)) {
                 take(above); // for when they are
                 return null;
             }
             files.addAll(above);
-            if (Pick.bytes(files) <= situation.roomBytes()) {
+            if (CompactionCandidate.bytes(files) <= situation.roomBytes()) {
                 return strategy.into(target, files, urgency, sizes.filterShare(target));
             }
         }
         return null;
     }
 
-    private static FileFacts min(List<FileFacts> files) {
-        return files.stream().min(Comparator.comparingLong(FileFacts::firstToken)).orElseThrow();
+    private static SSTableStats min(List<SSTableStats> files) {
+        return files.stream().min(Comparator.comparingLong(SSTableStats::firstToken)).orElseThrow();
     }
 
-    private static FileFacts max(List<FileFacts> files) {
-        return files.stream().max(Comparator.comparingLong(FileFacts::lastToken)).orElseThrow();
+    private static SSTableStats max(List<SSTableStats> files) {
+        return files.stream().max(Comparator.comparingLong(SSTableStats::lastToken)).orElseThrow();
     }
 
     /// Files of some levels between the first token of one file and the last of another.
-    private List<FileFacts> overlapping(int from, int to, FileFacts first, FileFacts last) {
-        List<FileFacts> found = new ArrayList<>();
+    private List<SSTableStats> overlapping(
+            int from, int to, SSTableStats first, SSTableStats last) {
+        List<SSTableStats> found = new ArrayList<>();
         for (int level = from; level <= to; level++) {
             found.addAll(levels.overlapping(level, first.firstToken(), last.lastToken()));
         }
@@ -214,14 +216,14 @@ final class LeveledPlan {
 
     // ---- From the others
 
-    private record Candidate(FileFacts file, List<FileFacts> above, double cost) {}
+    private record Candidate(SSTableStats file, List<SSTableStats> above, double cost) {}
 
     /// Takes as much up as is too much; first what overlaps nothing there.
     private void raise(int level) {
         double urgency = asFiles(urgency(level));
-        long excess = Pick.bytes(levels.level(level)) - sizes.bytesMax(level);
+        long excess = CompactionCandidate.bytes(levels.level(level)) - sizes.bytesMax(level);
         List<Candidate> candidates = candidates(level);
-        List<FileFacts> moved = new ArrayList<>();
+        List<SSTableStats> moved = new ArrayList<>();
         int found = 0;
         for (Candidate each : candidates) {
             if (excess <= 0 || found == PICKS_PER_LEVEL_MAX) {
@@ -243,10 +245,10 @@ final class LeveledPlan {
     /// Files of a level that may go up, those with the least to be merged with first.
     private List<Candidate> candidates(int level) {
         List<Candidate> candidates = new ArrayList<>();
-        for (FileFacts file : levels.level(level)) {
+        for (SSTableStats file : levels.level(level)) {
             if (free.contains(file.generation())) {
-                List<FileFacts> above = overlapping(level + 1, level + 1, file, file);
-                double cost = (double) Pick.bytes(above) / file.bytes();
+                List<SSTableStats> above = overlapping(level + 1, level + 1, file, file);
+                double cost = (double) CompactionCandidate.bytes(above) / file.bytes();
                 candidates.add(new Candidate(file, above, cost));
             }
         }
@@ -257,9 +259,9 @@ final class LeveledPlan {
     }
 
     private boolean raise(Candidate candidate, int target, double urgency) {
-        List<FileFacts> files = new ArrayList<>(candidate.above());
+        List<SSTableStats> files = new ArrayList<>(candidate.above());
         files.add(candidate.file());
-        if (!areFree(files) || Pick.bytes(files) > situation.roomBytes()) {
+        if (!areFree(files) || CompactionCandidate.bytes(files) > situation.roomBytes()) {
             return false;
         }
         add(strategy.into(target, files, urgency, sizes.filterShare(target)));
@@ -270,16 +272,16 @@ final class LeveledPlan {
 
     /// Deletions that cannot go, as they delete something in a higher level, are taken to it.
     private void sinkTombstones() {
-        for (FileFacts file : TombstoneCompaction.due(situation, strategy.tombstones())) {
+        for (SSTableStats file : TombstoneCompaction.due(situation, strategy.tombstones())) {
             int level = levels.levelOf(file);
             if (level == 0 && areFree(levels.level(0))) {
-                Pick upwards = upwards(levels.level(0), 0);
+                CompactionCandidate upwards = upwards(levels.level(0), 0);
                 if (upwards != null) {
                     add(upwards);
                     return;
                 }
             } else if (level > 0 && level < levels.highest()) {
-                List<FileFacts> above = overlapping(level + 1, level + 1, file, file);
+                List<SSTableStats> above = overlapping(level + 1, level + 1, file, file);
                 if (raise(new Candidate(file, above, 0), level + 1, 0)) {
                     return;
                 }
@@ -287,13 +289,13 @@ final class LeveledPlan {
         }
     }
 
-    private static Pick moving(List<FileFacts> files, int level, double urgency) {
-        return new Pick(
+    private static CompactionCandidate moving(List<SSTableStats> files, int level, double urgency) {
+        return new CompactionCandidate(
                 Compactions.Kind.COMPACTION,
                 files,
                 List.of(),
-                OutputCut.NONE,
+                OutputBoundaries.NONE,
                 urgency,
-                new Pick.Target(level, true, true, 1));
+                new CompactionCandidate.Target(level, true, true, 1));
     }
 }

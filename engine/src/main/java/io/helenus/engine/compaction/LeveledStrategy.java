@@ -11,11 +11,11 @@ import java.util.List;
 record LeveledStrategy(StrategyOptions.Leveled options, TableCompaction.Tombstones tombstones)
         implements CompactionStrategy {
     @Override
-    public List<Pick> picks(Situation situation) {
-        List<Pick> picks = new ArrayList<>();
+    public List<CompactionCandidate> picks(Situation situation) {
+        List<CompactionCandidate> picks = new ArrayList<>();
         Situation left = situation;
         if (situation.checkExpired()) {
-            List<FileFacts> expired = ExpiredFiles.find(situation, false);
+            List<SSTableStats> expired = ExpiredFiles.find(situation, false);
             if (!expired.isEmpty()) {
                 picks.add(TimeWindowStrategy.dropping(expired));
                 left = left.without(expired);
@@ -27,57 +27,62 @@ record LeveledStrategy(StrategyOptions.Leveled options, TableCompaction.Tombston
 
     /// All of it goes into the lowest level that holds it.
     @Override
-    public List<Pick> major(List<FileFacts> files, boolean splitOutput) {
+    public List<CompactionCandidate> major(List<SSTableStats> files, boolean splitOutput) {
         if (files.isEmpty()) {
             return List.of();
         }
         return List.of(
-                new Pick(
+                new CompactionCandidate(
                         Compactions.Kind.MAJOR,
                         files,
                         List.of(),
                         cut(files),
                         files.size(),
-                        new Pick.Target(options.levelFor(Pick.bytes(files)), false, true, 1)));
+                        new CompactionCandidate.Target(
+                                options.levelFor(CompactionCandidate.bytes(files)),
+                                false,
+                                true,
+                                1)));
     }
 
     /// Into equal parts, none larger than the option says: without a small one at the end.
     @Override
-    public OutputCut cut(List<FileFacts> files) {
-        long bytes = Math.max(1, Pick.bytes(files));
+    public OutputBoundaries cut(List<SSTableStats> files) {
+        long bytes = Math.max(1, CompactionCandidate.bytes(files));
         long parts = Math.ceilDiv(bytes, options.fileBytes());
-        return new OutputCut(List.of(), List.of(Math.ceilDiv(bytes, parts)));
+        return new OutputBoundaries(List.of(), List.of(Math.ceilDiv(bytes, parts)));
     }
 
     /// A compaction into a level.
     ///
-    /// @param filterShare see [Pick.Target]
-    Pick into(int level, List<FileFacts> files, double urgency, double filterShare) {
+    /// @param filterShare see [CompactionCandidate.Target]
+    CompactionCandidate into(
+            int level, List<SSTableStats> files, double urgency, double filterShare) {
         boolean moves = files.size() == 1 && options.moves();
-        return new Pick(
+        return new CompactionCandidate(
                 Compactions.Kind.COMPACTION,
                 files,
                 List.of(),
-                moves ? OutputCut.NONE : cut(files),
+                moves ? OutputBoundaries.NONE : cut(files),
                 urgency,
-                new Pick.Target(level, moves, true, filterShare));
+                new CompactionCandidate.Target(level, moves, true, filterShare));
     }
 
     /// The one with the most to drop; it stays in its level.
-    List<Pick> forTombstones(Situation situation) {
+    List<CompactionCandidate> forTombstones(Situation situation) {
         return TombstoneCompaction.worthwhile(situation, tombstones).stream()
                 .max(
-                        Comparator.comparingDouble(FileFacts::droppable)
-                                .thenComparingLong(FileFacts::generation))
+                        Comparator.comparingDouble(SSTableStats::droppable)
+                                .thenComparingLong(SSTableStats::generation))
                 .map(file ->
                         List.of(
-                                new Pick(
+                                new CompactionCandidate(
                                         Compactions.Kind.TOMBSTONE,
                                         List.of(file),
                                         List.of(),
-                                        OutputCut.NONE,
+                                        OutputBoundaries.NONE,
                                         0,
-                                        Pick.Target.sameLevel(file.level()))))
+                                        CompactionCandidate.Target.sameLevel(file.level()))))
                 .orElse(List.of());
     }
 }

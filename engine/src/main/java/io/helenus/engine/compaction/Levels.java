@@ -12,22 +12,22 @@ final class Levels {
     static final int HIGHEST = 8;
 
     /// Whoever ends first stays: so the most do.
-    private static final Comparator<FileFacts> BY_END =
-            Comparator.comparingLong(FileFacts::lastToken)
-                    .thenComparing(Comparator.comparingLong(FileFacts::firstToken).reversed())
-                    .thenComparingLong(FileFacts::generation);
+    private static final Comparator<SSTableStats> BY_END =
+            Comparator.comparingLong(SSTableStats::lastToken)
+                    .thenComparing(Comparator.comparingLong(SSTableStats::firstToken).reversed())
+                    .thenComparingLong(SSTableStats::generation);
 
-    private final List<List<FileFacts>> levels = new ArrayList<>();
+    private final List<List<SSTableStats>> levels = new ArrayList<>();
 
-    Levels(List<FileFacts> files) {
+    Levels(List<SSTableStats> files) {
         for (int level = 0; level <= HIGHEST; level++) {
             levels.add(new ArrayList<>());
         }
-        List<FileFacts> sorted = new ArrayList<>(files);
+        List<SSTableStats> sorted = new ArrayList<>(files);
         sorted.sort(BY_END);
-        for (FileFacts file : sorted) {
+        for (SSTableStats file : sorted) {
             if (!file.damaged()) {
-                List<FileFacts> level = levels.get(Math.min(file.level(), HIGHEST));
+                List<SSTableStats> level = levels.get(Math.min(file.level(), HIGHEST));
                 boolean fits = level.isEmpty() || level.getLast().lastToken() < file.firstToken();
                 (fits ? level : levels.getFirst()).add(file);
             }
@@ -35,12 +35,12 @@ final class Levels {
     }
 
     /// In the order of their last tokens.
-    List<FileFacts> level(int level) {
+    List<SSTableStats> level(int level) {
         return levels.get(level);
     }
 
     /// In which one a file is here.
-    int levelOf(FileFacts file) {
+    int levelOf(SSTableStats file) {
         int level = Math.min(file.level(), HIGHEST);
         boolean isThere =
                 level > 0 && overlapping(level, file.firstToken(), file.lastToken()).contains(file);
@@ -57,8 +57,8 @@ final class Levels {
     }
 
     /// Files of a level above 0 that have something between two tokens, which are included.
-    List<FileFacts> overlapping(int level, long firstToken, long lastToken) {
-        List<FileFacts> files = levels.get(level);
+    List<SSTableStats> overlapping(int level, long firstToken, long lastToken) {
+        List<SSTableStats> files = levels.get(level);
         int from = firstEndingAt(files, firstToken);
         int to = from;
         while (to < files.size() && files.get(to).firstToken() <= lastToken) {
@@ -67,7 +67,7 @@ final class Levels {
         return files.subList(from, to);
     }
 
-    private static int firstEndingAt(List<FileFacts> files, long token) {
+    private static int firstEndingAt(List<SSTableStats> files, long token) {
         int low = 0;
         int high = files.size();
         while (low < high) {

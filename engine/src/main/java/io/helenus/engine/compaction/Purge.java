@@ -1,6 +1,6 @@
 package io.helenus.engine.compaction;
 
-import io.helenus.engine.storage.TimestampsOutside;
+import io.helenus.engine.storage.OverlapTimestamps;
 import io.helenus.engine.storage.read.DroppedContent;
 import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.sstable.model.ByteWriter;
@@ -16,7 +16,7 @@ final class Purge implements PurgeRules {
     private final long gcBefore;
     private final boolean mayPurgeAtAll;
     private final PurgeLimits.ByToken verified;
-    private final TimestampsOutside outside;
+    private final OverlapTimestamps outside;
     private final DroppedContent dropped;
     private final BooleanSupplier stopped;
     private final ByteWriter partition = new ByteWriter();
@@ -28,7 +28,7 @@ final class Purge implements PurgeRules {
             long nowSeconds,
             boolean mayPurgeAtAll,
             PurgeLimits.ByToken verified,
-            TimestampsOutside outside,
+            OverlapTimestamps outside,
             BooleanSupplier stopped) {
         this.table = table;
         this.nowSeconds = nowSeconds;

@@ -11,17 +11,20 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
         implements CompactionStrategy {
     private static final long SPLIT_BYTES_MIN = 50L << 20;
 
-    private static final Comparator<FileFacts> BY_SIZE =
-            Comparator.comparingLong(FileFacts::bytes).thenComparingLong(FileFacts::generation);
+    private static final Comparator<SSTableStats> BY_SIZE =
+            Comparator.comparingLong(SSTableStats::bytes)
+                    .thenComparingLong(SSTableStats::generation);
 
     @Override
-    public List<Pick> picks(Situation situation) {
-        List<Pick> picks = new ArrayList<>();
+    public List<CompactionCandidate> picks(Situation situation) {
+        List<CompactionCandidate> picks = new ArrayList<>();
         Situation left = situation;
-        for (List<FileFacts> next = interesting(left.idle(), options);
+        for (List<SSTableStats> next = interesting(left.idle(), options);
                 !next.isEmpty();
                 next = interesting(left.idle(), options)) {
-            picks.add(Pick.of(Compactions.Kind.COMPACTION, next, OutputCut.NONE));
+            picks.add(
+                    CompactionCandidate.of(
+                            Compactions.Kind.COMPACTION, next, OutputBoundaries.NONE));
             left = left.without(next);
         }
         if (picks.isEmpty()) {
@@ -33,13 +36,15 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
         return picks;
     }
 
-    static Pick single(FileFacts file) {
-        return new Pick(Compactions.Kind.TOMBSTONE, List.of(file), List.of(), OutputCut.NONE, 0);
+    static CompactionCandidate single(SSTableStats file) {
+        return new CompactionCandidate(
+                Compactions.Kind.TOMBSTONE, List.of(file), List.of(), OutputBoundaries.NONE, 0);
     }
 
     /// The files to compact next; none if there is no need to.
-    static List<FileFacts> interesting(List<FileFacts> files, StrategyOptions.SizeTiered options) {
-        Optional<List<FileFacts>> hottest =
+    static List<SSTableStats> interesting(
+            List<SSTableStats> files, StrategyOptions.SizeTiered options) {
+        Optional<List<SSTableStats>> hottest =
                 buckets(files, options).stream()
                         .map(bucket -> hottest(bucket, options.maxThreshold()))
                         .filter(bucket -> bucket.size() >= options.minThreshold())
@@ -52,18 +57,18 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
         return hottest.orElse(List.of());
     }
 
-    private static double hotness(List<FileFacts> files) {
-        return files.stream().mapToDouble(FileFacts::hotness).sum();
+    private static double hotness(List<SSTableStats> files) {
+        return files.stream().mapToDouble(SSTableStats::hotness).sum();
     }
 
-    private static double averageBytes(List<FileFacts> files) {
-        return (double) Pick.bytes(files) / files.size();
+    private static double averageBytes(List<SSTableStats> files) {
+        return (double) CompactionCandidate.bytes(files) / files.size();
     }
 
-    private static List<FileFacts> hottest(List<FileFacts> bucket, int countMax) {
+    private static List<SSTableStats> hottest(List<SSTableStats> bucket, int countMax) {
         return bucket.stream()
                 .sorted(
-                        Comparator.comparingDouble(FileFacts::hotness)
+                        Comparator.comparingDouble(SSTableStats::hotness)
                                 .reversed()
                                 .thenComparing(BY_SIZE))
                 .limit(countMax)
@@ -71,17 +76,17 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
     }
 
     /// Groups of files of about the same size.
-    static List<List<FileFacts>> buckets(
-            List<FileFacts> files, StrategyOptions.SizeTiered options) {
-        List<List<FileFacts>> buckets = new ArrayList<>();
+    static List<List<SSTableStats>> buckets(
+            List<SSTableStats> files, StrategyOptions.SizeTiered options) {
+        List<List<SSTableStats>> buckets = new ArrayList<>();
         List<Double> averages = new ArrayList<>();
-        for (FileFacts file : files.stream().sorted(BY_SIZE).toList()) {
+        for (SSTableStats file : files.stream().sorted(BY_SIZE).toList()) {
             int at = bucketOf(file, averages, options);
             if (at < 0) {
                 buckets.add(new ArrayList<>(List.of(file)));
                 averages.add((double) file.bytes());
             } else {
-                List<FileFacts> bucket = buckets.get(at);
+                List<SSTableStats> bucket = buckets.get(at);
                 double sum = averages.get(at) * bucket.size() + file.bytes();
                 bucket.add(file);
                 averages.set(at, sum / bucket.size());
@@ -91,7 +96,7 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
     }
 
     private static int bucketOf(
-            FileFacts file, List<Double> averages, StrategyOptions.SizeTiered options) {
+            SSTableStats file, List<Double> averages, StrategyOptions.SizeTiered options) {
         double bytes = file.bytes();
         double small = options.minSSTableBytes();
         for (int i = 0; i < averages.size(); i++) {
@@ -106,14 +111,18 @@ record SizeTieredStrategy(StrategyOptions.SizeTiered options, TableCompaction.To
     }
 
     @Override
-    public List<Pick> major(List<FileFacts> files, boolean splitOutput) {
-        OutputCut cut =
-                splitOutput ? OutputCut.halves(Pick.bytes(files), SPLIT_BYTES_MIN) : OutputCut.NONE;
-        return files.isEmpty() ? List.of() : List.of(Pick.of(Compactions.Kind.MAJOR, files, cut));
+    public List<CompactionCandidate> major(List<SSTableStats> files, boolean splitOutput) {
+        OutputBoundaries cut =
+                splitOutput
+                        ? OutputBoundaries.halves(CompactionCandidate.bytes(files), SPLIT_BYTES_MIN)
+                        : OutputBoundaries.NONE;
+        return files.isEmpty()
+                ? List.of()
+                : List.of(CompactionCandidate.of(Compactions.Kind.MAJOR, files, cut));
     }
 
     @Override
-    public OutputCut cut(List<FileFacts> files) {
-        return OutputCut.NONE;
+    public OutputBoundaries cut(List<SSTableStats> files) {
+        return OutputBoundaries.NONE;
     }
 }

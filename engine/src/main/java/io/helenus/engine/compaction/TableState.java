@@ -53,8 +53,9 @@ final class TableState {
     }
 
     /// What is known of the files, in their order.
-    List<FileFacts> facts(List<SSTable> files, long gcBefore, PurgeLimits limits, long nowNanos) {
-        List<FileFacts> facts = new ArrayList<>();
+    List<SSTableStats> facts(
+            List<SSTable> files, long gcBefore, PurgeLimits limits, long nowNanos) {
+        List<SSTableStats> facts = new ArrayList<>();
         for (SSTable file : files) {
             facts.add(facts(file, gcBefore, limits.lowest(file), nowNanos));
         }
@@ -70,12 +71,12 @@ final class TableState {
     }
 
     /// @param verifiedBefore tombstones from this second on may be unverified
-    private FileFacts facts(SSTable file, long gcBefore, long verifiedBefore, long nowNanos) {
+    private SSTableStats facts(SSTable file, long gcBefore, long verifiedBefore, long nowNanos) {
         long firstToken = RowKeys.token(file.file().firstKey(), 0);
         long lastToken = RowKeys.token(file.file().lastKey(), 0);
         boolean repaired = file.file().repairedAt() > 0;
         if (file.isDamaged()) {
-            return new FileFacts(
+            return new SSTableStats(
                     file.generation(),
                     file.file().bytes(),
                     firstToken,
@@ -95,7 +96,7 @@ final class TableState {
         long mortal = metadata.tombstones() + metadata.boundaries() + metadata.expiring();
         long seenAt = seenAtNanos.computeIfAbsent(file, _ -> nowNanos);
         double seconds = Math.max(1, (nowNanos - seenAt) / 1e9);
-        return new FileFacts(
+        return new SSTableStats(
                 file.generation(),
                 file.file().bytes(),
                 firstToken,

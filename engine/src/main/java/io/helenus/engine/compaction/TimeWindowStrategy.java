@@ -13,23 +13,26 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
         implements CompactionStrategy {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private static final Comparator<FileFacts> BY_SIZE =
-            Comparator.comparingLong(FileFacts::bytes).thenComparingLong(FileFacts::generation);
+    private static final Comparator<SSTableStats> BY_SIZE =
+            Comparator.comparingLong(SSTableStats::bytes)
+                    .thenComparingLong(SSTableStats::generation);
 
     @Override
-    public List<Pick> picks(Situation situation) {
-        List<Pick> picks = new ArrayList<>();
+    public List<CompactionCandidate> picks(Situation situation) {
+        List<CompactionCandidate> picks = new ArrayList<>();
         Situation left = situation;
         if (situation.checkExpired()) {
-            List<FileFacts> expired = ExpiredFiles.find(situation, options.ignoreOverlaps());
+            List<SSTableStats> expired = ExpiredFiles.find(situation, options.ignoreOverlaps());
             if (!expired.isEmpty()) {
                 picks.add(dropping(expired));
                 left = left.without(expired);
             }
         }
         int found = picks.size();
-        for (List<FileFacts> next = next(left); !next.isEmpty(); next = next(left)) {
-            picks.add(Pick.of(Compactions.Kind.COMPACTION, next, OutputCut.NONE));
+        for (List<SSTableStats> next = next(left); !next.isEmpty(); next = next(left)) {
+            picks.add(
+                    CompactionCandidate.of(
+                            Compactions.Kind.COMPACTION, next, OutputBoundaries.NONE));
             left = left.without(next);
         }
         if (picks.size() == found) {
@@ -40,23 +43,23 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
         return picks;
     }
 
-    static Pick dropping(List<FileFacts> expired) {
-        return new Pick(
+    static CompactionCandidate dropping(List<SSTableStats> expired) {
+        return new CompactionCandidate(
                 Compactions.Kind.COMPACTION,
                 List.of(),
                 expired,
-                OutputCut.NONE,
+                OutputBoundaries.NONE,
                 Double.MAX_VALUE); // costs nothing and gives room
     }
 
-    private List<FileFacts> next(Situation situation) {
-        NavigableMap<Long, List<FileFacts>> windows = windows(situation.idle());
+    private List<SSTableStats> next(Situation situation) {
+        NavigableMap<Long, List<SSTableStats>> windows = windows(situation.idle());
         long newest = windows(situation.all()).isEmpty() ? 0 : windows(situation.all()).lastKey();
         StrategyOptions.SizeTiered tiers = options.newest();
         for (var window : windows.descendingMap().entrySet()) {
-            List<FileFacts> files = window.getValue();
+            List<SSTableStats> files = window.getValue();
             if (window.getKey() >= newest) {
-                List<FileFacts> chosen =
+                List<SSTableStats> chosen =
                         files.size() < tiers.minThreshold()
                                 ? List.of()
                                 : SizeTieredStrategy.interesting(files, tiers);
@@ -71,9 +74,9 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
     }
 
     /// Files by the number of the window of their newest write.
-    private NavigableMap<Long, List<FileFacts>> windows(List<FileFacts> files) {
-        NavigableMap<Long, List<FileFacts>> windows = new TreeMap<>();
-        for (FileFacts file : files) {
+    private NavigableMap<Long, List<SSTableStats>> windows(List<SSTableStats> files) {
+        NavigableMap<Long, List<SSTableStats>> windows = new TreeMap<>();
+        for (SSTableStats file : files) {
             windows.computeIfAbsent(window(file.maxTimestamp()), _ -> new ArrayList<>()).add(file);
         }
         return windows;
@@ -99,13 +102,13 @@ record TimeWindowStrategy(StrategyOptions.TimeWindow options, TableCompaction.To
     }
 
     @Override
-    public List<Pick> major(List<FileFacts> files, boolean splitOutput) {
+    public List<CompactionCandidate> major(List<SSTableStats> files, boolean splitOutput) {
         // As in Cassandra, a major compaction makes one file of all windows.
         return new SizeTieredStrategy(options.newest(), tombstones).major(files, splitOutput);
     }
 
     @Override
-    public OutputCut cut(List<FileFacts> files) {
-        return OutputCut.NONE;
+    public OutputBoundaries cut(List<SSTableStats> files) {
+        return OutputBoundaries.NONE;
     }
 }

@@ -12,7 +12,7 @@ final class TombstoneCompaction {
     private TombstoneCompaction() {}
 
     /// Those of the idle files that are.
-    static List<FileFacts> worthwhile(
+    static List<SSTableStats> worthwhile(
             CompactionStrategy.Situation now, TableCompaction.Tombstones options) {
         if (!options.wanted()) {
             return List.of();
@@ -21,7 +21,7 @@ final class TombstoneCompaction {
     }
 
     /// Those that are if nothing overlaps them, the ones with the most to drop first.
-    static List<FileFacts> due(
+    static List<SSTableStats> due(
             CompactionStrategy.Situation now, TableCompaction.Tombstones options) {
         if (!options.wanted()) {
             return List.of();
@@ -29,28 +29,32 @@ final class TombstoneCompaction {
         return now.idle().stream()
                 .filter(file -> isDue(file, now, options))
                 .sorted(
-                        Comparator.comparingDouble(FileFacts::droppable)
+                        Comparator.comparingDouble(SSTableStats::droppable)
                                 .reversed()
-                                .thenComparingLong(FileFacts::generation))
+                                .thenComparingLong(SSTableStats::generation))
                 .toList();
     }
 
     private static boolean isDue(
-            FileFacts file, CompactionStrategy.Situation now, TableCompaction.Tombstones options) {
+            SSTableStats file,
+            CompactionStrategy.Situation now,
+            TableCompaction.Tombstones options) {
         long age = Math.max(AGE_MIN_SECONDS, options.intervalSeconds());
         return now.nowSeconds() >= file.writtenAtSeconds() + age
                 && file.droppable() > options.threshold();
     }
 
     private static boolean isWorthwhile(
-            FileFacts file, CompactionStrategy.Situation now, TableCompaction.Tombstones options) {
+            SSTableStats file,
+            CompactionStrategy.Situation now,
+            TableCompaction.Tombstones options) {
         if (!isDue(file, now, options)) {
             return false;
         }
         if (options.unchecked()) {
             return true;
         }
-        List<FileFacts> overlapping =
+        List<SSTableStats> overlapping =
                 now.whole().stream()
                         .filter(other -> !other.equals(file) && other.overlaps(file))
                         .toList();
@@ -58,8 +62,8 @@ final class TombstoneCompaction {
     }
 
     /// Which part of the file's tokens no other file covers.
-    private static double remaining(FileFacts file, List<FileFacts> others) {
-        List<FileFacts> sorted =
+    private static double remaining(SSTableStats file, List<SSTableStats> others) {
+        List<SSTableStats> sorted =
                 others.stream()
                         .sorted((a, b) -> Long.compare(a.firstToken(), b.firstToken()))
                         .toList();
@@ -70,7 +74,7 @@ final class TombstoneCompaction {
         }
         double free = 0;
         double at = from;
-        for (FileFacts other : sorted) {
+        for (SSTableStats other : sorted) {
             free += Math.max(0, Math.min(to, (double) other.firstToken()) - at);
             at = Math.max(at, (double) other.lastToken());
         }

@@ -23,23 +23,23 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
     private static final double SHARD_BYTES_MIN = 1 << 20;
     private static final int SHARDS_MAX = 1 << 30;
 
-    private static final Comparator<FileFacts> BY_TOKEN =
-            Comparator.comparingLong(FileFacts::firstToken)
-                    .thenComparingLong(FileFacts::lastToken)
-                    .thenComparingLong(FileFacts::generation);
-    private static final Comparator<FileFacts> OLDEST_FIRST =
-            Comparator.comparingLong(FileFacts::maxTimestamp)
-                    .thenComparingLong(FileFacts::generation);
+    private static final Comparator<SSTableStats> BY_TOKEN =
+            Comparator.comparingLong(SSTableStats::firstToken)
+                    .thenComparingLong(SSTableStats::lastToken)
+                    .thenComparingLong(SSTableStats::generation);
+    private static final Comparator<SSTableStats> OLDEST_FIRST =
+            Comparator.comparingLong(SSTableStats::maxTimestamp)
+                    .thenComparingLong(SSTableStats::generation);
 
     /// Files of one level that belong together, and how many of them are over one token at most.
-    private record Bucket(int level, List<FileFacts> files, int overlap) {}
+    private record Bucket(int level, List<SSTableStats> files, int overlap) {}
 
     @Override
-    public List<Pick> picks(Situation situation) {
-        List<Pick> picks = new ArrayList<>();
+    public List<CompactionCandidate> picks(Situation situation) {
+        List<CompactionCandidate> picks = new ArrayList<>();
         Situation left = situation;
         if (situation.checkExpired()) {
-            List<FileFacts> expired = ExpiredFiles.find(situation, options.ignoreOverlaps());
+            List<SSTableStats> expired = ExpiredFiles.find(situation, options.ignoreOverlaps());
             if (!expired.isEmpty()) {
                 picks.add(TimeWindowStrategy.dropping(expired));
                 left = left.without(expired);
@@ -47,7 +47,7 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         }
         int found = picks.size();
         List<Bucket> buckets = new ArrayList<>();
-        List<List<FileFacts>> levels = levels(left.idle(), left.flushBytes());
+        List<List<SSTableStats>> levels = levels(left.idle(), left.flushBytes());
         for (int level = 0; level < levels.size(); level++) {
             buckets.addAll(buckets(level, levels.get(level)));
         }
@@ -55,13 +55,13 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
                 Comparator.comparingInt(Bucket::overlap)
                         .reversed()
                         .thenComparingInt(Bucket::level));
-        Set<FileFacts> taken = new HashSet<>();
+        Set<SSTableStats> taken = new HashSet<>();
         for (Bucket bucket : buckets) {
-            List<FileFacts> files = choose(bucket);
+            List<SSTableStats> files = choose(bucket);
             if (files.size() >= 2 && files.stream().noneMatch(taken::contains)) {
                 taken.addAll(files);
                 picks.add(
-                        new Pick(
+                        new CompactionCandidate(
                                 Compactions.Kind.COMPACTION,
                                 files,
                                 List.of(),
@@ -72,24 +72,24 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         if (picks.size() == found) {
             TombstoneCompaction.worthwhile(left, tombstones).stream()
                     .max(
-                            Comparator.comparingDouble(FileFacts::droppable)
-                                    .thenComparingLong(FileFacts::generation))
+                            Comparator.comparingDouble(SSTableStats::droppable)
+                                    .thenComparingLong(SSTableStats::generation))
                     .ifPresent(file -> picks.add(SizeTieredStrategy.single(file)));
         }
         return picks;
     }
 
     /// Files by level.
-    List<List<FileFacts>> levels(List<FileFacts> files, long measuredFlushBytes) {
-        List<List<FileFacts>> levels = new ArrayList<>();
-        List<FileFacts> level = new ArrayList<>();
+    List<List<SSTableStats>> levels(List<SSTableStats> files, long measuredFlushBytes) {
+        List<List<SSTableStats>> levels = new ArrayList<>();
+        List<SSTableStats> level = new ArrayList<>();
         levels.add(level);
         double densityMax = levelDensityMax(0, baseBytes(measuredFlushBytes));
-        for (FileFacts file :
+        for (SSTableStats file :
                 files.stream()
                         .sorted(
-                                Comparator.comparingDouble(FileFacts::density)
-                                        .thenComparingLong(FileFacts::generation))
+                                Comparator.comparingDouble(SSTableStats::density)
+                                        .thenComparingLong(SSTableStats::generation))
                         .toList()) {
             while (file.density() >= densityMax) {
                 densityMax = levelDensityMax(levels.size(), densityMax);
@@ -111,21 +111,21 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         return Math.max(FLUSH_BYTES_MIN, flush) * (1 - 0.9 / options.fanout(0));
     }
 
-    private List<Bucket> buckets(int level, List<FileFacts> files) {
-        List<List<FileFacts>> sections = sections(files);
+    private List<Bucket> buckets(int level, List<SSTableStats> files) {
+        List<List<SSTableStats>> sections = sections(files);
         List<Bucket> buckets = new ArrayList<>();
         int threshold = options.threshold(level);
         for (int i = 0; i < sections.size(); i++) {
-            List<FileFacts> section = sections.get(i);
+            List<SSTableStats> section = sections.get(i);
             if (section.size() < threshold) {
                 continue;
             }
-            Set<FileFacts> all = new HashSet<>(section);
+            Set<SSTableStats> all = new HashSet<>(section);
             int overlap = section.size();
             int next = i + 1;
             if (options.overlaps() != OverlapInclusion.NONE) {
                 boolean transitive = options.overlaps() == OverlapInclusion.TRANSITIVE;
-                Set<FileFacts> target = transitive ? all : Set.copyOf(section);
+                Set<SSTableStats> target = transitive ? all : Set.copyOf(section);
                 for (; next < sections.size() && meet(target, sections.get(next)); next++) {
                     overlap = Math.max(overlap, sections.get(next).size());
                     all.addAll(sections.get(next));
@@ -143,17 +143,17 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
         return buckets;
     }
 
-    private static boolean meet(Set<FileFacts> files, List<FileFacts> section) {
+    private static boolean meet(Set<SSTableStats> files, List<SSTableStats> section) {
         return section.stream().anyMatch(files::contains);
     }
 
     /// The sets of files that are over one token, in order, without those that are part of another one.
-    static List<List<FileFacts>> sections(List<FileFacts> files) {
-        List<List<FileFacts>> sections = new ArrayList<>();
-        List<FileFacts> open = new ArrayList<>();
+    static List<List<SSTableStats>> sections(List<SSTableStats> files) {
+        List<List<SSTableStats>> sections = new ArrayList<>();
+        List<SSTableStats> open = new ArrayList<>();
         boolean grew = false;
-        for (FileFacts file : files.stream().sorted(BY_TOKEN).toList()) {
-            List<FileFacts> ended =
+        for (SSTableStats file : files.stream().sorted(BY_TOKEN).toList()) {
+            List<SSTableStats> ended =
                     open.stream().filter(each -> each.lastToken() < file.firstToken()).toList();
             if (!ended.isEmpty()) {
                 if (grew) {
@@ -172,7 +172,7 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
 
     /// The oldest ones, as many as may be compacted together. When far too many have gathered, as
     /// many as make a file that skips a level.
-    private List<FileFacts> choose(Bucket bucket) {
+    private List<SSTableStats> choose(Bucket bucket) {
         int filesMax = options.maxFiles();
         if (bucket.overlap() <= Math.min(filesMax, options.fanout(bucket.level()))) {
             return bucket.files();
@@ -188,8 +188,8 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
             }
             limit = (int) product;
         }
-        List<FileFacts> chosen = new ArrayList<>();
-        for (FileFacts file : bucket.files()) {
+        List<SSTableStats> chosen = new ArrayList<>();
+        for (SSTableStats file : bucket.files()) {
             chosen.add(file);
             int deepest = sections(chosen).stream().mapToInt(List::size).max().orElse(0);
             if (deepest > limit) {
@@ -201,24 +201,24 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
     }
 
     @Override
-    public List<Pick> major(List<FileFacts> files, boolean splitOutput) {
+    public List<CompactionCandidate> major(List<SSTableStats> files, boolean splitOutput) {
         return files.isEmpty()
                 ? List.of()
-                : List.of(Pick.of(Compactions.Kind.MAJOR, files, cut(files)));
+                : List.of(CompactionCandidate.of(Compactions.Kind.MAJOR, files, cut(files)));
     }
 
     @Override
-    public OutputCut cut(List<FileFacts> files) {
+    public OutputBoundaries cut(List<SSTableStats> files) {
         if (files.isEmpty()) {
-            return OutputCut.NONE;
+            return OutputBoundaries.NONE;
         }
-        long first = files.stream().mapToLong(FileFacts::firstToken).min().orElseThrow();
-        long last = files.stream().mapToLong(FileFacts::lastToken).max().orElseThrow();
-        long partitions = files.stream().mapToLong(FileFacts::partitions).sum();
-        FileFacts together =
-                new FileFacts(
+        long first = files.stream().mapToLong(SSTableStats::firstToken).min().orElseThrow();
+        long last = files.stream().mapToLong(SSTableStats::lastToken).max().orElseThrow();
+        long partitions = files.stream().mapToLong(SSTableStats::partitions).sum();
+        SSTableStats together =
+                new SSTableStats(
                         0,
-                        Pick.bytes(files),
+                        CompactionCandidate.bytes(files),
                         first,
                         last,
                         0,
@@ -232,7 +232,7 @@ record UnifiedStrategy(StrategyOptions.Unified options, TableCompaction.Tombston
                         false,
                         0);
         int shards = shards(together.density());
-        return OutputCut.shards(shards, first, last);
+        return OutputBoundaries.shards(shards, first, last);
     }
 
     /// Into how many parts the token range is cut for files of a density: few while files are small,

@@ -175,7 +175,7 @@ public final class Settings {
         /// @throws SettingsException if anything is wrong; it names everything that is
         public Settings build() {
             if (problems.isEmpty()) {
-                new NodePlace(values, problems).settle(folder);
+                new LocationResolver(values, problems).settle(folder);
             }
             if (problems.isEmpty()) {
                 new SettingConflicts(values, problems).check();

@@ -12,7 +12,7 @@ import io.helenus.engine.query.TraceTables;
 import io.helenus.engine.query.TracedRequests;
 import io.helenus.engine.query.guardrails.Guardrails;
 import io.helenus.engine.query.restore.TableRestorer;
-import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.schema.system.NodeTables;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
@@ -56,7 +56,7 @@ final class NodeQueries implements NodeService {
                         restorer,
                         node.coordinator(),
                         opened.prepared(),
-                        new DescribeAnswer.Cluster(
+                        new DescribeResult.Cluster(
                                 options.clusterName(),
                                 "Murmur3Partitioner",
                                 options.cluster().snitch(),

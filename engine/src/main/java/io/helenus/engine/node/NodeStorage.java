@@ -17,7 +17,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.StorageEnvironment;
 import io.helenus.engine.storage.StorageListener;
 import io.helenus.engine.storage.StorageOptions;
-import io.helenus.engine.storage.files.ReadTurns;
+import io.helenus.engine.storage.files.DiskReadLimiter;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.sstable.cache.BlockCache;
@@ -82,7 +82,7 @@ final class NodeStorage {
         BlockCache cache = new BlockCache(options.blockCacheBytes(), Runnable::run);
         StorageFiles inTurns =
                 files.cold() == null // whose layer has the turns below it
-                        ? ReadTurns.of(files.storage(), options.readerThreads())
+                        ? DiskReadLimiter.of(files.storage(), options.readerThreads())
                         : files.storage();
         StorageEngine engine =
                 new StorageEngine(

@@ -12,7 +12,7 @@ public final class ClientState {
     private final String remoteAddress;
     private final boolean isInternal;
     private final AtomicBoolean warnedOfUse = new AtomicBoolean();
-    private final PreparedAnew preparedAnew = new PreparedAnew();
+    private final RepreparedStatements preparedAnew = new RepreparedStatements();
     private final StaleValueGuard staleValueGuard = new StaleValueGuard();
 
     public ClientState(String remoteAddress) {
@@ -61,7 +61,7 @@ public final class ClientState {
     }
 
     /// Which statements the client has prepared since they changed. Any thread.
-    PreparedAnew preparedAnew() {
+    RepreparedStatements preparedAnew() {
         return preparedAnew;
     }
 

@@ -5,10 +5,10 @@ import io.helenus.cql.ast.ColumnMask;
 import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.MaskFunctions;
 import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.query.function.UserFunction;
 import io.helenus.engine.query.function.UserFunctions;
 import io.helenus.engine.query.term.ColumnSpec;
@@ -119,8 +119,8 @@ final class ColumnMasks {
         }
 
         @Override
-        protected Fit fitOfRow(Term.OfRow term, CqlType type) {
-            return Fit.of(column, type);
+        protected TypeMatch fitOfRow(Term.OfRow term, CqlType type) {
+            return TypeMatch.of(column, type);
         }
 
         @Override

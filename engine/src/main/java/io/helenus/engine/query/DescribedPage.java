@@ -5,7 +5,7 @@ import io.helenus.engine.query.result.ResultKind;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +26,13 @@ final class DescribedPage {
 
     private DescribedPage() {}
 
-    static void write(DescribeAnswer answer, Schema schema, Request request, ByteWriter body) {
+    static void write(DescribeResult answer, Schema schema, Request request, ByteWriter body) {
         List<ColumnSpec> columns = new ArrayList<>();
-        for (DescribeAnswer.Column column : answer.columns()) {
+        for (DescribeResult.Column column : answer.columns()) {
             columns.add(
                     new ColumnSpec(
-                            DescribeAnswer.RESULT_KEYSPACE,
-                            DescribeAnswer.RESULT_TABLE,
+                            DescribeResult.RESULT_KEYSPACE,
+                            DescribeResult.RESULT_TABLE,
                             column.name(),
                             column.type()));
         }

@@ -114,7 +114,7 @@ final class PreparedStatement implements RequestHandler.Prepared {
         return binding.prefetchTarget();
     }
 
-    /// Its number in [PreparedAnew]. Set once, before others see the statement.
+    /// Its number in [RepreparedStatements]. Set once, before others see the statement.
     void place(int number) {
         place = number;
     }

@@ -14,7 +14,7 @@ import io.helenus.engine.query.write.WriteExecution;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.ratelimit.PartitionAdmission;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.util.metrics.NodeMetrics;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetSocketAddress;
@@ -66,7 +66,7 @@ public final class QueryProcessor implements RequestHandler {
             TableRestorer restorer,
             Coordinator coordinator,
             PreparedStore preparedStore,
-            DescribeAnswer.Cluster cluster,
+            DescribeResult.Cluster cluster,
             TimeUuids timeUuids,
             LongSupplier wallMicros,
             int preparedMax,

@@ -20,7 +20,7 @@ import io.helenus.engine.replication.ChangeEvents;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
-import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.util.metrics.LogText;
 import io.helenus.engine.util.metrics.UserText;
 import io.helenus.sstable.model.ByteWriter;
@@ -45,7 +45,7 @@ final class SchemaExecution {
     private final TableRestorer restorer;
     private final Coordinator coordinator;
     private final Preparation preparation;
-    private final DescribeAnswer.Cluster cluster;
+    private final DescribeResult.Cluster cluster;
     private final WriteClock clock;
     private final LongSupplier wallMicros;
 
@@ -55,7 +55,7 @@ final class SchemaExecution {
             TableRestorer restorer,
             Coordinator coordinator,
             Preparation preparation,
-            DescribeAnswer.Cluster cluster,
+            DescribeResult.Cluster cluster,
             WriteClock clock,
             LongSupplier wallMicros) {
         this.schemas = schemas;
@@ -78,8 +78,8 @@ final class SchemaExecution {
     }
 
     Outcome describe(Describe describe, Schema schema, Request request, ByteWriter body) {
-        DescribeAnswer answer =
-                DescribeAnswer.of(describe, schema, request.effectiveKeyspace(), cluster);
+        DescribeResult answer =
+                DescribeResult.of(describe, schema, request.effectiveKeyspace(), cluster);
         DescribedPage.write(answer, schema, request, body);
         return Outcome.DONE;
     }

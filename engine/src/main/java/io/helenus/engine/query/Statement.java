@@ -11,7 +11,7 @@ import io.helenus.engine.query.explain.Explanation;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.restore.RestoreStatement;
 import io.helenus.engine.query.result.ResultMetadata;
-import io.helenus.engine.query.select.Applied;
+import io.helenus.engine.query.select.AppliedColumn;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.sharing.ReadIdentity.StatementKey;
 import io.helenus.engine.query.term.ColumnSpec;
@@ -70,11 +70,12 @@ public sealed interface Statement {
     record Write(
             ModificationPlan plan,
             ReplicatedTable table,
-            @Nullable Applied applied,
+            @Nullable AppliedColumn applied,
             WriteRoute route,
             boolean isDirect)
             implements Statement {
-        static Write of(ModificationPlan plan, ReplicatedTable table, @Nullable Applied applied) {
+        static Write of(
+                ModificationPlan plan, ReplicatedTable table, @Nullable AppliedColumn applied) {
             boolean isDirect =
                     plan.isOnePartition()
                             && plan.condition() == null

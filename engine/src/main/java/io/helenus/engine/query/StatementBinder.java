@@ -31,7 +31,7 @@ import io.helenus.engine.query.plan.ModificationAnalyzer;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.plan.SiblingRules;
 import io.helenus.engine.query.restore.RestoreStatement;
-import io.helenus.engine.query.select.Applied;
+import io.helenus.engine.query.select.AppliedColumn;
 import io.helenus.engine.query.select.SelectAnalyzer;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.Masks;
@@ -387,7 +387,8 @@ final class StatementBinder {
         if (table.isView()) {
             throw CqlException.invalid("Cannot directly modify a materialized view");
         }
-        Applied applied = plan.condition() == null ? null : new Applied(table, masks(table));
+        AppliedColumn applied =
+                plan.condition() == null ? null : new AppliedColumn(table, masks(table));
         return Statement.Write.of(plan, served(table), applied);
     }
 

@@ -18,9 +18,9 @@ final class DamagedFiles {
     private final TableStore table;
     private final StorageFiles files;
     private final IndexParts parts;
-    private final TableRemains remains;
+    private final OrphanFiles remains;
 
-    DamagedFiles(TableStore table, StorageFiles files, IndexParts parts, TableRemains remains) {
+    DamagedFiles(TableStore table, StorageFiles files, IndexParts parts, OrphanFiles remains) {
         this.table = table;
         this.files = files;
         this.parts = parts;

@@ -5,11 +5,11 @@ import io.helenus.engine.storage.index.NearestRows;
 import io.helenus.engine.storage.index.format.FilePostings;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.IndexedTerms;
-import io.helenus.engine.storage.index.format.PlaceList;
-import io.helenus.engine.storage.index.format.Places;
+import io.helenus.engine.storage.index.format.PositionIterator;
+import io.helenus.engine.storage.index.format.PositionList;
 import io.helenus.engine.storage.index.format.Postings;
-import io.helenus.engine.storage.index.format.RangePlaces;
-import io.helenus.engine.storage.index.format.TermPlaces;
+import io.helenus.engine.storage.index.format.RangePositions;
+import io.helenus.engine.storage.index.format.TermPositions;
 import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.manifest.MissingRanges;
 import io.helenus.engine.storage.memtable.Memtable;
@@ -345,18 +345,18 @@ public final class ReadView implements AutoCloseable {
     /// Where in the table the rows may be that a search means.
     ///
     /// @return null if a part of the table has no part of that index yet; not to be closed after this view
-    public @Nullable Places places(IndexSearch search, ReadMode mode) {
+    public @Nullable PositionIterator places(IndexSearch search, ReadMode mode) {
         Postings[] parts = postings(search, mode);
         if (parts == null) {
             return null;
         }
         if (search.isOneTerm()) {
-            return new TermPlaces(search.from(), parts);
+            return new TermPositions(search.from(), parts);
         }
         for (Postings part : parts) {
             part.close();
         }
-        return new RangePlaces(() -> {
+        return new RangePositions(() -> {
             Postings[] again = postings(search, mode);
             if (again == null) {
                 throw new IllegalStateException("An index was dropped while it was read");
@@ -366,14 +366,14 @@ public final class ReadView implements AutoCloseable {
     }
 
     /// Where in a range of keys the rows are whose vectors are nearest to another one.
-    public PlaceList nearest(IndexSearch search, byte[] start, byte[] end) {
+    public PositionList nearest(IndexSearch search, byte[] start, byte[] end) {
         View from = view();
         requireNothingMissing();
         TableStore of = table;
         for (IndexedTerms index : of == null ? List.<IndexedTerms>of() : of.settings().indexes()) {
             VectorIndex vectors = index.vectors();
             if (vectors != null && index.id() == search.index()) {
-                return new PlaceList(
+                return new PositionList(
                         new NearestRows(this, from, context, index, vectors, search, start, end)
                                 .find());
             }
@@ -473,7 +473,7 @@ public final class ReadView implements AutoCloseable {
     /// As [#cursor], forward and only at some places: their rows, and before those of a partition its static row if
     /// that is wanted. Closes the places.
     public RowCursor narrowed(
-            Places places, byte[] start, byte[] end, boolean withStatics, ReadMode mode) {
+            PositionIterator places, byte[] start, byte[] end, boolean withStatics, ReadMode mode) {
         return new NarrowedCursor(this, places, start, end, withStatics, mode);
     }
 

@@ -82,7 +82,7 @@ public final class StorageEngine implements AutoCloseable {
     private final ConcurrentSkipListMap<UUID, TableStore> tables = new ConcurrentSkipListMap<>();
     private final Set<UUID> refused = ConcurrentHashMap.newKeySet();
 
-    private final ConcurrentHashMap<UUID, TableRemains.Dropped> dropped = new ConcurrentHashMap<>();
+    private final ConcurrentHashMap<UUID, OrphanFiles.Dropped> dropped = new ConcurrentHashMap<>();
 
     private final LogListener logListener = new LogListener();
 
@@ -141,10 +141,9 @@ public final class StorageEngine implements AutoCloseable {
         Path directory = name.directoryIn(options.dataDirectory());
         List<Path> unknown = new ArrayList<>();
         long next =
-                new TableRemains(files(), directory)
+                new OrphanFiles(files(), directory)
                         .makeRoom(
-                                dropped.getOrDefault(name.id(), TableRemains.Dropped.NONE),
-                                unknown);
+                                dropped.getOrDefault(name.id(), OrphanFiles.Dropped.NONE), unknown);
         reportUnknown(name, unknown);
         TableStore created =
                 open(
@@ -208,7 +207,7 @@ public final class StorageEngine implements AutoCloseable {
             table.close();
             dropped.put(
                     table.name().id(),
-                    new TableRemains.Dropped(table.manifest().nextGeneration(), table.leaving()));
+                    new OrphanFiles.Dropped(table.manifest().nextGeneration(), table.leaving()));
             markClean(table, logPosition());
         }
     }
@@ -218,7 +217,7 @@ public final class StorageEngine implements AutoCloseable {
     ///
     /// @param kept whether its SSTables and its manifest go to `lost+found` instead
     public void dropUnopened(TableName name, boolean kept) throws IOException {
-        new TableRemains(files(), name.directoryIn(options.dataDirectory())).removeUnopened(kept);
+        new OrphanFiles(files(), name.directoryIn(options.dataDirectory())).removeUnopened(kept);
         CommitLog opened = log;
         if (refused.remove(name.id()) && opened != null) {
             opened.markClean(
@@ -236,7 +235,7 @@ public final class StorageEngine implements AutoCloseable {
             throws IOException {
         Path directory = name.directoryIn(options.dataDirectory());
         if (!files().exists(directory.resolve(Manifest.FILE_NAME))) {
-            reportUnknown(name, new TableRemains(files(), directory).removeDropped());
+            reportUnknown(name, new OrphanFiles(files(), directory).removeDropped());
             return null;
         }
         try {

@@ -63,7 +63,7 @@ public final class TableDirectories {
 
     /// Whether SSTables lie in it, beside those in its snapshots.
     public boolean hasSSTables(TableName table) throws IOException {
-        return entries(of(table)).stream().anyMatch(path -> TableRemains.generation(path) > 0);
+        return entries(of(table)).stream().anyMatch(path -> OrphanFiles.generation(path) > 0);
     }
 
     public boolean hasKeyspace(String keyspace) throws IOException {

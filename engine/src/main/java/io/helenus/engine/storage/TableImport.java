@@ -87,7 +87,7 @@ public final class TableImport {
     public List<Path> found(Path directory) throws IOException {
         try {
             return files.list(directory).stream()
-                    .filter(path -> TableRemains.generation(path) > 0)
+                    .filter(path -> OrphanFiles.generation(path) > 0)
                     .toList();
         } catch (NotDirectoryException e) {
             return List.of();
@@ -105,13 +105,13 @@ public final class TableImport {
         synchronized (table.fileLock()) {
             List<Path> known = table.sstables().stream().map(SSTable::path).toList();
             for (Path path : found(table.directory())) {
-                long generation = TableRemains.generation(path);
+                long generation = OrphanFiles.generation(path);
                 if (!known.contains(path) && !table.drafts().contains(generation)) {
                     found.add(path);
                 }
             }
         }
-        for (Path path : files.list(table.directory().resolve(TableRemains.LOST_AND_FOUND))) {
+        for (Path path : files.list(table.directory().resolve(OrphanFiles.LOST_AND_FOUND))) {
             if (matches(PUT_ASIDE, path)) {
                 found.add(path);
             }

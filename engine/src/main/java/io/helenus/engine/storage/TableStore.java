@@ -65,7 +65,7 @@ public final class TableStore {
     private final Path directory;
     private final StorageFiles files;
     private final Manifest manifest;
-    private final TableRemains remains;
+    private final OrphanFiles remains;
     private final TableFlusher flusher;
     private final TableIndexes indexes;
     private final IndexParts parts;
@@ -106,7 +106,7 @@ public final class TableStore {
         files = engine.files();
         directory = name.directoryIn(engine.dataDirectory());
         files.createDirectories(directory);
-        remains = new TableRemains(files, directory);
+        remains = new OrphanFiles(files, directory);
         manifest = Manifest.open(files, directory, name.id(), initial);
         incarnation = new Incarnation(manifest.incarnation(), engine::nanoTime);
         idHigh = name.id().getMostSignificantBits();

@@ -84,7 +84,7 @@ public final class CompiledFunction {
     /// @param argumentBytes of all arguments that are not the state already: it may keep them
     /// @throws CqlException.FunctionFailure also if the state has become too large
     public void accumulate(
-            Arguments arguments, long argumentBytes, KeptState state, RequestCalls others) {
+            Arguments arguments, long argumentBytes, AggregateState state, RequestCalls others) {
         Budget budget = begin(others);
         try {
             Object next = invoke(arguments);
@@ -100,7 +100,7 @@ public final class CompiledFunction {
         }
     }
 
-    private void measure(KeptState state, RequestCalls others) {
+    private void measure(AggregateState state, RequestCalls others) {
         Budget budget = begin(others);
         try {
             Object copy = CompactCopy.of(schema.returnType(), state.value());
@@ -116,7 +116,7 @@ public final class CompiledFunction {
     }
 
     /// Appends the state that [#accumulate] has left, as [#call] does a result.
-    public boolean write(KeptState state, ByteWriter out, RequestCalls others) {
+    public boolean write(AggregateState state, ByteWriter out, RequestCalls others) {
         return appended(state::value, out, others);
     }
 

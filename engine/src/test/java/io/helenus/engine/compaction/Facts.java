@@ -140,8 +140,8 @@ record Facts(
                 chosen);
     }
 
-    FileFacts facts() {
-        return new FileFacts(
+    SSTableStats facts() {
+        return new SSTableStats(
                 generation,
                 bytes,
                 firstToken,
@@ -158,8 +158,8 @@ record Facts(
                 level);
     }
 
-    static List<FileFacts> all(Facts... files) {
-        List<FileFacts> facts = new ArrayList<>();
+    static List<SSTableStats> all(Facts... files) {
+        List<SSTableStats> facts = new ArrayList<>();
         for (Facts file : files) {
             facts.add(file.facts());
         }
@@ -172,7 +172,7 @@ record Facts(
     }
 
     static Situation situation(long oldestInMemtables, Facts... files) {
-        List<FileFacts> all = all(files);
+        List<SSTableStats> all = all(files);
         return new Situation(
                 all.stream().filter(file -> !file.damaged()).toList(),
                 all,
@@ -185,18 +185,18 @@ record Facts(
                 Long.MAX_VALUE);
     }
 
-    static List<Long> chosen(Pick pick) {
-        return pick.files().stream().map(FileFacts::generation).sorted().toList();
+    static List<Long> chosen(CompactionCandidate pick) {
+        return pick.files().stream().map(SSTableStats::generation).sorted().toList();
     }
 
-    static List<List<Long>> chosen(List<Pick> picks) {
+    static List<List<Long>> chosen(List<CompactionCandidate> picks) {
         return picks.stream().map(Facts::chosen).toList();
     }
 
-    static List<Long> expired(List<Pick> picks) {
+    static List<Long> expired(List<CompactionCandidate> picks) {
         return picks.stream()
                 .flatMap(pick -> pick.expired().stream())
-                .map(FileFacts::generation)
+                .map(SSTableStats::generation)
                 .sorted()
                 .toList();
     }

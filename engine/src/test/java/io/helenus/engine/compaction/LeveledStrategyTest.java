@@ -56,7 +56,7 @@ class LeveledStrategyTest {
         return all;
     }
 
-    private static String text(Pick pick) {
+    private static String text(CompactionCandidate pick) {
         String what = pick.target().moves() ? "move " : "";
         return what + Facts.chosen(pick) + " to " + pick.target().level();
     }
@@ -227,7 +227,7 @@ class LeveledStrategyTest {
 
     @Test
     void aMajorCompactionMakesOneLevelOfEqualFiles() {
-        List<FileFacts> files = Facts.all(and(backlog(8, 60), level(1, 100, 7, 100)));
+        List<SSTableStats> files = Facts.all(and(backlog(8, 60), level(1, 100, 7, 100)));
         assertThat(STRATEGY.major(files, false))
                 .singleElement()
                 .satisfies(pick -> {

@@ -95,7 +95,8 @@ class SizeTieredStrategyTest {
     @MethodSource("cases")
     void chooses(Case given) {
         SizeTieredStrategy strategy = new SizeTieredStrategy(given.options(), Tombstones.DEFAULT);
-        List<Pick> picks = strategy.picks(Facts.situation(given.files().toArray(Facts[]::new)));
+        List<CompactionCandidate> picks =
+                strategy.picks(Facts.situation(given.files().toArray(Facts[]::new)));
         assertThat(Facts.chosen(picks)).isEqualTo(given.expected());
     }
 
@@ -153,8 +154,8 @@ class SizeTieredStrategyTest {
 
     @Test
     void majorCompactionMayMakeHalves() {
-        List<FileFacts> files = Facts.all(sizes(400, 400));
-        assertThat(DEFAULT.major(files, false).getFirst().cut()).isEqualTo(OutputCut.NONE);
+        List<SSTableStats> files = Facts.all(sizes(400, 400));
+        assertThat(DEFAULT.major(files, false).getFirst().cut()).isEqualTo(OutputBoundaries.NONE);
         assertThat(DEFAULT.major(files, true).getFirst().cut().sizes())
                 .containsExactly(400 * MIB, 200 * MIB, 100 * MIB, 50 * MIB, Long.MAX_VALUE);
     }

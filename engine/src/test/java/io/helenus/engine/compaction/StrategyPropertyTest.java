@@ -45,7 +45,7 @@ class StrategyPropertyTest {
         Table table = new Table(random, new TimeWindowStrategy(options, Tombstones.DEFAULT));
         table.compactAll();
         Map<Long, Integer> files = new HashMap<>();
-        for (FileFacts file : table.intact()) {
+        for (SSTableStats file : table.intact()) {
             files.merge(window(file), 1, Integer::sum);
         }
         long last = table.files.stream().mapToLong(StrategyPropertyTest::window).max().orElse(0);
@@ -56,7 +56,7 @@ class StrategyPropertyTest {
         });
     }
 
-    private static long window(FileFacts file) {
+    private static long window(SSTableStats file) {
         return Math.floorDiv(file.maxTimestamp() / 1_000, WINDOW_MILLIS);
     }
 
@@ -78,7 +78,7 @@ class StrategyPropertyTest {
         UnifiedStrategy strategy = new UnifiedStrategy(options, Tombstones.DEFAULT);
         Table table = new Table(random, strategy);
         table.compactAll();
-        List<List<FileFacts>> levels = strategy.levels(table.intact(), 0);
+        List<List<SSTableStats>> levels = strategy.levels(table.intact(), 0);
         for (int level = 0; level < levels.size(); level++) {
             int threshold = options.threshold(level);
             assertThat(UnifiedStrategy.sections(levels.get(level)))
@@ -100,13 +100,13 @@ class StrategyPropertyTest {
         table.compactAll();
         Levels levels = new Levels(table.files);
         for (int level = 1; level < Levels.HIGHEST; level++) {
-            assertThat(Pick.bytes(levels.level(level)))
+            assertThat(CompactionCandidate.bytes(levels.level(level)))
                     .as("level %d", level)
                     .isLessThanOrEqualTo(options.bytesMax(level));
         }
-        List<FileFacts> flushed = levels.level(0);
+        List<SSTableStats> flushed = levels.level(0);
         boolean isFew = flushed.size() < options.tiers().minThreshold();
-        assertThat(isFew || Pick.bytes(flushed) < options.fileBytes())
+        assertThat(isFew || CompactionCandidate.bytes(flushed) < options.fileBytes())
                 .as("%s in level 0", flushed)
                 .isTrue();
     }
@@ -121,7 +121,7 @@ class StrategyPropertyTest {
     private static final class Table {
         private static final int ROUNDS_MAX = 400;
 
-        final List<FileFacts> files = new ArrayList<>();
+        final List<SSTableStats> files = new ArrayList<>();
         private final CompactionStrategy strategy;
         private long generation;
 
@@ -132,14 +132,14 @@ class StrategyPropertyTest {
             }
         }
 
-        private FileFacts file(Random random) {
+        private SSTableStats file(Random random) {
             long a = random.nextLong();
             long b = random.nextInt(4) == 0 ? a : random.nextLong();
             boolean whole = random.nextBoolean();
             long newest =
                     (NOW_SECONDS - random.nextInt(1_000)) * MICROS_PER_SECOND
                             - random.nextInt((int) MICROS_PER_SECOND);
-            return new FileFacts(
+            return new SSTableStats(
                     ++generation,
                     1 + (long) (Math.pow(random.nextDouble(), 6) * 4_000 * Facts.MIB),
                     whole ? Long.MIN_VALUE + 1 : Math.min(a, b),
@@ -156,12 +156,12 @@ class StrategyPropertyTest {
                     random.nextBoolean() ? 0 : random.nextInt(5));
         }
 
-        List<FileFacts> intact() {
+        List<SSTableStats> intact() {
             return files.stream().filter(file -> !file.damaged()).toList();
         }
 
         void compactAll() {
-            List<Pick> picks = picks();
+            List<CompactionCandidate> picks = picks();
             for (int round = 0; !picks.isEmpty(); round++) {
                 assertThat(round).as("it comes to an end").isLessThan(ROUNDS_MAX);
                 check(picks);
@@ -170,7 +170,7 @@ class StrategyPropertyTest {
             }
         }
 
-        private List<Pick> picks() {
+        private List<CompactionCandidate> picks() {
             return strategy.picks(
                     new Situation(
                             intact(),
@@ -185,30 +185,30 @@ class StrategyPropertyTest {
         }
 
         /// In sets, as there may be thousands of files.
-        private void check(List<Pick> picks) {
-            Set<FileFacts> free = new HashSet<>(intact());
-            for (Pick pick : picks) {
+        private void check(List<CompactionCandidate> picks) {
+            Set<SSTableStats> free = new HashSet<>(intact());
+            for (CompactionCandidate pick : picks) {
                 assertThat(pick.files().isEmpty() && pick.expired().isEmpty()).isFalse();
-                for (FileFacts file : pick.files()) {
+                for (SSTableStats file : pick.files()) {
                     requireTaken(free.remove(file), file);
                 }
-                for (FileFacts file : pick.expired()) {
+                for (SSTableStats file : pick.expired()) {
                     requireTaken(free.remove(file), file);
                     assertThat(file.maxDropTime()).isLessThan(NOW_SECONDS - 1_000);
                 }
             }
         }
 
-        private static void requireTaken(boolean isTaken, FileFacts file) {
+        private static void requireTaken(boolean isTaken, SSTableStats file) {
             if (!isTaken) {
                 throw new AssertionError(
                         file + " is damaged, not there, or in another compaction, too");
             }
         }
 
-        private void carryOut(List<Pick> picks) {
-            Set<FileFacts> gone = new HashSet<>();
-            for (Pick pick : picks) {
+        private void carryOut(List<CompactionCandidate> picks) {
+            Set<SSTableStats> gone = new HashSet<>();
+            for (CompactionCandidate pick : picks) {
                 gone.addAll(pick.files());
                 gone.addAll(pick.expired());
             }
@@ -217,24 +217,24 @@ class StrategyPropertyTest {
         }
 
         /// It has all of its inputs, cut as the pick says.
-        private void addResult(Pick pick) {
+        private void addResult(CompactionCandidate pick) {
             if (pick.files().isEmpty()) {
                 return;
             }
             if (pick.target().moves()) {
-                for (FileFacts file : pick.files()) {
+                for (SSTableStats file : pick.files()) {
                     int level = pick.target().level();
                     files.add(merged(List.of(file), file.firstToken(), file.lastToken(), 1, level));
                 }
                 return;
             }
-            long first = pick.files().stream().mapToLong(FileFacts::firstToken).min().orElse(0);
-            long last = pick.files().stream().mapToLong(FileFacts::lastToken).max().orElse(0);
+            long first = pick.files().stream().mapToLong(SSTableStats::firstToken).min().orElse(0);
+            long last = pick.files().stream().mapToLong(SSTableStats::lastToken).max().orElse(0);
             List<Long> ends = new ArrayList<>();
             pick.cut().tokens().forEach(token -> ends.add(token - 1));
             double width = Math.max(1, (double) last - (double) first);
             for (long size : pick.cut().sizes()) { // if each token has as much
-                double tokens = width / Pick.bytes(pick.files()) * size;
+                double tokens = width / CompactionCandidate.bytes(pick.files()) * size;
                 for (double end = first + tokens; end < last - tokens / 2; end += tokens) {
                     ends.add((long) end);
                 }
@@ -249,19 +249,19 @@ class StrategyPropertyTest {
             }
         }
 
-        private FileFacts merged(
-                List<FileFacts> inputs, long first, long last, double part, int level) {
-            return new FileFacts(
+        private SSTableStats merged(
+                List<SSTableStats> inputs, long first, long last, double part, int level) {
+            return new SSTableStats(
                     ++generation,
-                    Math.max(1, (long) (Pick.bytes(inputs) * part)),
+                    Math.max(1, (long) (CompactionCandidate.bytes(inputs) * part)),
                     first,
                     last,
-                    inputs.stream().mapToLong(FileFacts::minTimestamp).min().orElse(0),
-                    inputs.stream().mapToLong(FileFacts::maxTimestamp).max().orElse(0),
-                    inputs.stream().mapToLong(FileFacts::partitions).sum(),
-                    inputs.stream().mapToLong(FileFacts::maxDropTime).max().orElse(0),
+                    inputs.stream().mapToLong(SSTableStats::minTimestamp).min().orElse(0),
+                    inputs.stream().mapToLong(SSTableStats::maxTimestamp).max().orElse(0),
+                    inputs.stream().mapToLong(SSTableStats::partitions).sum(),
+                    inputs.stream().mapToLong(SSTableStats::maxDropTime).max().orElse(0),
                     0,
-                    inputs.stream().mapToDouble(FileFacts::hotness).sum(),
+                    inputs.stream().mapToDouble(SSTableStats::hotness).sum(),
                     NOW_SECONDS,
                     false,
                     false,

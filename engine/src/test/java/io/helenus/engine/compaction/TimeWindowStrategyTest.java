@@ -66,7 +66,8 @@ class TimeWindowStrategyTest {
     @ParameterizedTest
     @MethodSource("cases")
     void chooses(Case given) {
-        List<Pick> picks = STRATEGY.picks(Facts.situation(given.files().toArray(Facts[]::new)));
+        List<CompactionCandidate> picks =
+                STRATEGY.picks(Facts.situation(given.files().toArray(Facts[]::new)));
         assertThat(Facts.chosen(picks)).isEqualTo(given.expected());
     }
 
@@ -76,7 +77,7 @@ class TimeWindowStrategyTest {
         TimeWindowStrategy strategy =
                 new TimeWindowStrategy(
                         new TimeWindow(TimeUnit.HOURS.toMillis(1), 1_000, two, 600, false), NONE);
-        List<Pick> picks =
+        List<CompactionCandidate> picks =
                 strategy.picks(
                         Facts.situation(at(1, 1.1, 300), at(2, 1.2, 5), at(3, 1.3, 80), at(4, 9)));
         assertThat(Facts.chosen(picks)).containsExactly(List.of(2L, 3L));
@@ -127,7 +128,7 @@ class TimeWindowStrategyTest {
         Facts gone = at(1, 1).gone(998_999);
         Facts notYet = at(2, 2).gone(999_000);
         Facts lasting = at(3, 3);
-        List<Pick> picks = STRATEGY.picks(Facts.situation(gone, notYet, lasting));
+        List<CompactionCandidate> picks = STRATEGY.picks(Facts.situation(gone, notYet, lasting));
         assertThat(Facts.expired(picks)).containsExactly(1L);
         assertThat(Facts.chosen(picks)).containsExactly(List.of());
     }

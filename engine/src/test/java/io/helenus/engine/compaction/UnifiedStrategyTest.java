@@ -67,9 +67,12 @@ class UnifiedStrategyTest {
         Facts merged = file(2, 40 * MIB);
         Facts large = file(3, 640 * MIB);
         Facts dense = file(4, 10 * MIB).tokens(0, Long.MAX_VALUE / 2); // a quarter of the ring
-        List<List<FileFacts>> levels =
+        List<List<SSTableStats>> levels =
                 strategy("T4").levels(Facts.all(flushed, merged, large, dense), 0);
-        assertThat(levels.stream().map(level -> level.stream().map(FileFacts::generation).toList()))
+        assertThat(
+                        levels.stream()
+                                .map(level ->
+                                        level.stream().map(SSTableStats::generation).toList()))
                 .containsExactly(List.of(1L), List.of(2L, 4L), List.of(), List.of(3L));
     }
 
@@ -136,7 +139,7 @@ class UnifiedStrategyTest {
     @ParameterizedTest
     @MethodSource("cases")
     void chooses(Case given) {
-        List<Pick> picks =
+        List<CompactionCandidate> picks =
                 given.strategy().picks(Facts.situation(given.files().toArray(Facts[]::new)));
         assertThat(Facts.chosen(picks)).isEqualTo(given.picks());
     }
@@ -181,24 +184,25 @@ class UnifiedStrategyTest {
 
     @Test
     void outputsAreCutAtEqualParts() {
-        assertThat(OutputCut.shards(4, Long.MIN_VALUE + 1, Long.MAX_VALUE).tokens())
+        assertThat(OutputBoundaries.shards(4, Long.MIN_VALUE + 1, Long.MAX_VALUE).tokens())
                 .containsExactly(Long.MIN_VALUE / 2, 0L, Long.MAX_VALUE / 2 + 1);
-        assertThat(OutputCut.shards(4, 5, Long.MAX_VALUE).tokens())
+        assertThat(OutputBoundaries.shards(4, 5, Long.MAX_VALUE).tokens())
                 .containsExactly(Long.MAX_VALUE / 2 + 1);
-        assertThat(OutputCut.shards(1, Long.MIN_VALUE, Long.MAX_VALUE)).isEqualTo(OutputCut.NONE);
+        assertThat(OutputBoundaries.shards(1, Long.MIN_VALUE, Long.MAX_VALUE))
+                .isEqualTo(OutputBoundaries.NONE);
     }
 
     @Test
     void onePartitionIsNeverCutHoweverDenseItsFilesAre() {
         Facts one = file(1, 900 * MIB).tokens(77, 77);
         Facts other = file(2, 900 * MIB).tokens(77, 77);
-        assertThat(strategy("L4").cut(Facts.all(one, other))).isEqualTo(OutputCut.NONE);
+        assertThat(strategy("L4").cut(Facts.all(one, other))).isEqualTo(OutputBoundaries.NONE);
     }
 
     @Test
     void expiredFilesGoFirst() {
         Facts gone = file(9, MIB).timestamps(1, 2).gone(5);
-        List<Pick> picks =
+        List<CompactionCandidate> picks =
                 strategy("T4")
                         .picks(
                                 Facts.situation(

@@ -87,12 +87,12 @@ public final class CqlCompleter implements Completer {
                     "varint",
                     "vector");
 
-    private final TableOffers tables;
-    private final CommandOffers commands;
+    private final TableCompletions tables;
+    private final CommandCompletions commands;
 
     public CqlCompleter(ClientHolder holder, SchemaNames names, ShellEnvironment environment) {
-        tables = new TableOffers(holder, names);
-        commands = new CommandOffers(tables, environment);
+        tables = new TableCompletions(holder, names);
+        commands = new CommandCompletions(tables, environment);
     }
 
     private static Pattern before(String words) {
@@ -137,13 +137,13 @@ public final class CqlCompleter implements Completer {
         }
         Matcher qualified = KEYSPACE_AND_DOT.matcher(before);
         if (qualified.find()) {
-            List<String> ofRow = TransactionOffers.columns(before, qualified.group(1), tables);
+            List<String> ofRow = TransactionCompletions.columns(before, qualified.group(1), tables);
             return ofRow == null ? tables.tables(qualified.group(1)) : ofRow;
         }
         if (LineCommands.contains(CommandParser.firstWord(before))) {
             return commands.after(before);
         }
-        List<String> properties = PropertyOffers.after(before);
+        List<String> properties = PropertyCompletions.after(before);
         return properties == null ? cql(before, text) : properties;
     }
 
@@ -171,7 +171,7 @@ public final class CqlCompleter implements Completer {
                 offers.add("CHANGES");
             }
         } else if (expected.name()) {
-            offers.addAll(TransactionOffers.rows(before));
+            offers.addAll(TransactionCompletions.rows(before));
             offers.addAll(columns(before, text));
         }
         return offers;
@@ -210,10 +210,10 @@ public final class CqlCompleter implements Completer {
     }
 
     private List<String> columns(String before, String text) throws InterruptedException {
-        int start = TransactionOffers.statementStart(before);
+        int start = TransactionCompletions.statementStart(before);
         Matcher table = TABLE.matcher(text);
         return table.find(Math.max(0, text.indexOf(before)) + start)
-                ? ColumnOffers.fitting(
+                ? ColumnCompletions.fitting(
                                 before.substring(start),
                                 tables.columns(table.group(1), table.group(2)))
                         .stream()

@@ -34,7 +34,7 @@ final class Describer {
         } catch (CqlException e) {
             output.error(e.serverMessage());
             if (output.marksPlaces()) {
-                ErrorPlace.marked(command.cql(), e.serverMessage()).forEach(output::errorDetail);
+                ErrorPosition.marked(command.cql(), e.serverMessage()).forEach(output::errorDetail);
             }
             return;
         }

@@ -66,7 +66,7 @@ final class StatementRunner {
         } catch (CqlException e) {
             output.failure(e, debug);
             if (output.marksPlaces() && PasswordRedaction.redact(cql).equals(cql)) {
-                ErrorPlace.marked(cql, e.serverMessage()).forEach(output::errorDetail);
+                ErrorPosition.marked(cql, e.serverMessage()).forEach(output::errorDetail);
             }
             return;
         }

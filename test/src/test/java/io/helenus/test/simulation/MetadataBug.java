@@ -2,9 +2,9 @@ package io.helenus.test.simulation;
 
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.LogEntry;
+import io.helenus.engine.cluster.agreement.AcceptedProposal;
 import io.helenus.engine.cluster.agreement.AgreementRules;
 import io.helenus.engine.cluster.agreement.Ballot;
-import io.helenus.engine.cluster.agreement.Vote;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -48,7 +48,8 @@ record MetadataBug(String name, long firstSeed, int seedsMax, AgreementRules rul
                         "the file written anew lacks what was accepted",
                         new Wrong() {
                             @Override
-                            public @Nullable Vote keptVote(@Nullable Vote vote) {
+                            public @Nullable AcceptedProposal keptVote(
+                                    @Nullable AcceptedProposal vote) {
                                 return null;
                             }
                         }),
@@ -84,7 +85,7 @@ record MetadataBug(String name, long firstSeed, int seedsMax, AgreementRules rul
                         "a proposer prefers its own entry to an accepted one",
                         new Wrong() {
                             @Override
-                            public @Nullable LogEntry bound(Collection<Vote> votes) {
+                            public @Nullable LogEntry bound(Collection<AcceptedProposal> votes) {
                                 return null;
                             }
                         }),
@@ -94,9 +95,9 @@ record MetadataBug(String name, long firstSeed, int seedsMax, AgreementRules rul
                         SEEDS_MAX,
                         new Wrong() {
                             @Override
-                            public @Nullable LogEntry bound(Collection<Vote> votes) {
-                                Vote lowest = null;
-                                for (Vote vote : votes) {
+                            public @Nullable LogEntry bound(Collection<AcceptedProposal> votes) {
+                                AcceptedProposal lowest = null;
+                                for (AcceptedProposal vote : votes) {
                                     if (lowest == null
                                             || vote.ballot().compareTo(lowest.ballot()) < 0) {
                                         lowest = vote;

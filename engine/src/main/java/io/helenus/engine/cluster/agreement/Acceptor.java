@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /// be written. Owned by [Agreement].
 final class Acceptor {
     private @Nullable Ballot promised;
-    private @Nullable Vote vote;
+    private @Nullable AcceptedProposal vote;
 
     /// The epoch is decided.
     void reset() {
@@ -34,12 +34,12 @@ final class Acceptor {
         return promised;
     }
 
-    @Nullable Vote vote() {
+    @Nullable AcceptedProposal vote() {
         return vote;
     }
 
     boolean hasAccepted(LogEntry entry) {
-        Vote present = vote;
+        AcceptedProposal present = vote;
         return present != null && present.entry().equals(entry);
     }
 
@@ -47,7 +47,7 @@ final class Acceptor {
         promised = ballot;
     }
 
-    void accept(Vote accepted) {
+    void accept(AcceptedProposal accepted) {
         promised = accepted.ballot();
         vote = accepted;
     }

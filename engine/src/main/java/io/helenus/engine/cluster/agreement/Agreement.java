@@ -55,7 +55,7 @@ public final class Agreement {
     private final Acceptor acceptor = new Acceptor();
     private final LogTail tail;
     private final Proposer proposer;
-    private final AfterForce afterForce;
+    private final PostSyncActions afterForce;
     private final ForkDetector forks;
     private final Deque<Body> inbox = new ArrayDeque<>(); // from this node to itself
     private final TreeSet<Endpoint> warned = new TreeSet<>();
@@ -73,7 +73,7 @@ public final class Agreement {
     private long pullUntilNanos;
     private long askAtNanos;
     private @Nullable String halted;
-    private @Nullable VoteRecovery recovery; // while this node may have forgotten votes
+    private @Nullable AcceptorRecovery recovery; // while this node may have forgotten votes
 
     // Of the call that runs.
     private final List<AgreementEffect> effects = new ArrayList<>();
@@ -96,7 +96,7 @@ public final class Agreement {
         this.views = List.copyOf(views);
         tail = new LogTail(settings);
         forks = new ForkDetector(hostId, settings);
-        afterForce = new AfterForce(rules.waitsForDisk());
+        afterForce = new PostSyncActions(rules.waitsForDisk());
         proposer = new Proposer(this, settings, rules, hostId, random);
     }
 
@@ -140,7 +140,7 @@ public final class Agreement {
     /// does not vote until [AgreementEffect.Recovered].
     public List<AgreementEffect> recoverVotes(long nowNanos) {
         begin(nowNanos);
-        recovery = new VoteRecovery(hostId, settings, random, nowNanos);
+        recovery = new AcceptorRecovery(hostId, settings, random, nowNanos);
         return end();
     }
 
@@ -531,7 +531,7 @@ public final class Agreement {
             reject(from, sender, entry.epoch(), ballot);
             return;
         }
-        Vote vote = new Vote(ballot, entry);
+        AcceptedProposal vote = new AcceptedProposal(ballot, entry);
         if (!vote.equals(acceptor.vote())) {
             Acceptor before = acceptor.copy();
             acceptor.accept(vote);
@@ -674,7 +674,7 @@ public final class Agreement {
     }
 
     private void continueRecovery() {
-        VoteRecovery running = recovery;
+        AcceptorRecovery running = recovery;
         if (running == null) {
             return;
         }
@@ -692,7 +692,7 @@ public final class Agreement {
                     before != null && before.compareTo(running.ballot()) > 0
                             ? before
                             : running.ballot();
-            Vote vote = running.vote(acceptor.vote());
+            AcceptedProposal vote = running.vote(acceptor.vote());
             if (vote != null) {
                 acceptor.accept(vote);
                 long _ = append(new AgreementRecord.Accepted(vote));
@@ -827,7 +827,7 @@ public final class Agreement {
         ClusterState present = present();
         List<AgreementRecord> records = new ArrayList<>();
         records.add(new AgreementRecord.Snapshot(ByteBuffer.wrap(ClusterCodec.encode(present))));
-        Vote vote = rules.keptVote(acceptor.vote());
+        AcceptedProposal vote = rules.keptVote(acceptor.vote());
         if (vote != null) {
             records.add(new AgreementRecord.Accepted(vote));
         }

@@ -81,7 +81,7 @@ public final class AgreementCodec {
         }
         switch (message.body()) {
             case Prepare(long epoch, Ballot ballot) -> ballot.write(out.i64(epoch));
-            case Promise(long epoch, Ballot ballot, Vote vote) -> {
+            case Promise(long epoch, Ballot ballot, AcceptedProposal vote) -> {
                 ballot.write(out.i64(epoch));
                 out.u8(vote == null ? 0 : 1);
                 if (vote != null) {
@@ -167,7 +167,9 @@ public final class AgreementCodec {
                 Ballot ballot = Ballot.read(in);
                 boolean voted = in.flag("a vote");
                 yield new Promise(
-                        epoch, ballot, voted ? new Vote(Ballot.read(in), in.entry()) : null);
+                        epoch,
+                        ballot,
+                        voted ? new AcceptedProposal(Ballot.read(in), in.entry()) : null);
             }
             case 3 -> new Accept(Ballot.read(in), in.entry());
             case 4 -> new Accepted(in.i64("an epoch"), Ballot.read(in));

@@ -30,7 +30,7 @@ public record AgreementMessage(
 
     record Prepare(long epoch, Ballot ballot) implements Body {}
 
-    record Promise(long epoch, Ballot ballot, @Nullable Vote vote) implements Body {}
+    record Promise(long epoch, Ballot ballot, @Nullable AcceptedProposal vote) implements Body {}
 
     record Accept(Ballot ballot, LogEntry entry) implements Body {}
 
@@ -66,7 +66,8 @@ public record AgreementMessage(
     public int raisedFeatureLevel() {
         List<LogEntry> entries =
                 switch (body) {
-                    case Promise(_, _, Vote vote) when vote != null -> List.of(vote.entry());
+                    case Promise(_, _, AcceptedProposal vote) when vote != null ->
+                            List.of(vote.entry());
                     case Accept(_, LogEntry entry) -> List.of(entry);
                     case Decided(LogEntry entry) -> List.of(entry);
                     case Entries(List<LogEntry> all) -> all;

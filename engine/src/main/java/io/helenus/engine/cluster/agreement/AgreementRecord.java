@@ -18,7 +18,7 @@ public sealed interface AgreementRecord {
 
     record Promised(long epoch, Ballot ballot) implements AgreementRecord {}
 
-    record Accepted(Vote vote) implements AgreementRecord {}
+    record Accepted(AcceptedProposal vote) implements AgreementRecord {}
 
     record Decided(LogEntry entry) implements AgreementRecord {}
 
@@ -28,7 +28,7 @@ public sealed interface AgreementRecord {
         switch (this) {
             case Snapshot(ByteBuffer state) -> out.u8(SNAPSHOT).bytes(state);
             case Promised(long epoch, Ballot ballot) -> ballot.write(out.u8(PROMISED).i64(epoch));
-            case Accepted(Vote vote) -> {
+            case Accepted(AcceptedProposal vote) -> {
                 vote.ballot().write(out.u8(ACCEPTED));
                 out.entry(vote.entry());
             }
@@ -46,7 +46,8 @@ public sealed interface AgreementRecord {
                     case SNAPSHOT ->
                             new Snapshot(in.bytes("a state", AgreementCodec.STATE_BYTES_MAX));
                     case PROMISED -> new Promised(in.i64("an epoch"), Ballot.read(in));
-                    case ACCEPTED -> new Accepted(new Vote(Ballot.read(in), in.entry()));
+                    case ACCEPTED ->
+                            new Accepted(new AcceptedProposal(Ballot.read(in), in.entry()));
                     case DECIDED -> new Decided(in.entry());
                     default ->
                             throw in.wrong("ends record kind %d, known are 1 to 4".formatted(kind));

@@ -64,7 +64,7 @@ final class AgreementReplay {
                     acceptor.promise(ballot);
                 }
             }
-            case AgreementRecord.Accepted(Vote vote) -> {
+            case AgreementRecord.Accepted(AcceptedProposal vote) -> {
                 if (isCurrent(vote.entry().epoch(), next, record)) {
                     acceptor.accept(vote);
                     if (present.isSoleMember(hostId)) {

@@ -43,9 +43,9 @@ public class AgreementRules {
 
     /// What a proposer must propose, of the votes that the promises hold: the one of the highest
     /// ballot may be decided already. Null if it is free to choose.
-    public @Nullable LogEntry bound(Collection<Vote> votes) {
-        Vote highest = null;
-        for (Vote vote : votes) {
+    public @Nullable LogEntry bound(Collection<AcceptedProposal> votes) {
+        AcceptedProposal highest = null;
+        for (AcceptedProposal vote : votes) {
             if (highest == null || vote.ballot().compareTo(highest.ballot()) > 0) {
                 highest = vote;
             }
@@ -65,7 +65,7 @@ public class AgreementRules {
     }
 
     /// What a file that is written anew keeps of the acceptor.
-    public @Nullable Vote keptVote(@Nullable Vote vote) {
+    public @Nullable AcceptedProposal keptVote(@Nullable AcceptedProposal vote) {
         return vote;
     }
 }

@@ -71,7 +71,7 @@ final class Proposer {
         final ClusterState state; // the epoch after it is to be decided
         final Ballot ballot;
         final Set<UUID> answered = new TreeSet<>();
-        final List<Vote> votes = new ArrayList<>();
+        final List<AcceptedProposal> votes = new ArrayList<>();
         @Nullable LogEntry entry; // once it is to be accepted
         boolean othersAsked = true;
         long retryAtNanos;
@@ -296,7 +296,7 @@ final class Proposer {
         if (present == null || present.entry != null || !present.answered.add(sender)) {
             return;
         }
-        Vote vote = promise.vote();
+        AcceptedProposal vote = promise.vote();
         if (vote != null && vote.entry().epoch() == present.epoch()) {
             present.votes.add(vote);
             highestRound = Math.max(highestRound, vote.ballot().round());

@@ -12,7 +12,7 @@
 /// | `Proposer`, `Acceptor` | the two Paxos roles |
 /// | `Outcome` | the result of a proposal |
 /// | `AgreementRules` | the safety checks, which simulations override to inject bugs |
-/// | `ForkDetector`, `VoteRecovery` | handle forked logs and restored nodes |
+/// | `ForkDetector`, `AcceptorRecovery` | handle forked logs and restored nodes |
 /// | `AgreementMessage`, `AgreementCodec` | the messages and their wire format |
 /// | `AgreementRecord`, `AgreementReplay` | the log records, and their replay at startup |
 ///
@@ -60,7 +60,7 @@
 /// members have meanwhile decided entries among themselves.
 ///
 /// **Restores.** Paxos requires that an acceptor never forgets. A node whose log is from a copy therefore
-/// abstains until `VoteRecovery` has rebuilt its vote from all other members. This assumes that no attempt
+/// abstains until `AcceptorRecovery` has rebuilt its vote from all other members. This assumes that no attempt
 /// that the node responded to before its restore is still running; attempts last seconds.
 ///
 /// **On disk.** Records are appended to one file in order and fsynced. The file is periodically rewritten as a snapshot

@@ -24,7 +24,7 @@ public record Message(
         long deadlineNanos,
         ByteBuffer payload,
         @Nullable Route route,
-        @Nullable AnswerPath back,
+        @Nullable ResponsePath back,
         int serviceLevel) {
     public static final int NO_LEVEL = 0;
 
@@ -76,7 +76,7 @@ public record Message(
             long deadlineNanos,
             ByteBuffer payload,
             @Nullable Route route,
-            @Nullable AnswerPath back) {
+            @Nullable ResponsePath back) {
         this(verb, version, kind, id, epoch, deadlineNanos, payload, route, back, NO_LEVEL);
     }
 

@@ -332,7 +332,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
                         request.deadlineNanos(),
                         payload);
         boolean passedOn = request.route() instanceof Route.PassedOn; // by a third node
-        AnswerPath back = passedOn ? null : request.back();
+        ResponsePath back = passedOn ? null : request.back();
         if (back != null && back.answer(answer)) {
             counters.sent(answer.verb());
         } else {

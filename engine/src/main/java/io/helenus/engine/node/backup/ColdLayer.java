@@ -10,7 +10,7 @@ import io.helenus.engine.backup.location.LocationRecord;
 import io.helenus.engine.cluster.fairness.ReadSlot;
 import io.helenus.engine.config.Settings;
 import io.helenus.engine.node.threads.NodeThreads;
-import io.helenus.engine.storage.files.ReadTurns;
+import io.helenus.engine.storage.files.DiskReadLimiter;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.storage.objectstore.RetryPolicy;
@@ -48,7 +48,7 @@ public final class ColdLayer implements AutoCloseable {
     /// @param readTimeout of requests
     public ColdLayer(Settings settings, StorageFiles disk, Duration readTimeout) {
         // Below this layer, so that a read holds no turn while it waits for the store.
-        StorageFiles inTurns = ReadTurns.of(disk, settings.concurrentReads());
+        StorageFiles inTurns = DiskReadLimiter.of(disk, settings.concurrentReads());
         Path directory = settings.dataDirectory().resolve(ObjectReferences.DIRECTORY);
         cache = new ChunkCache(inTurns, directory.resolve("cache"), settings.coldCacheBytes());
         StoreLocation location = settings.backupLocation().orElse(null);

@@ -7,7 +7,7 @@ import io.helenus.engine.schema.system.NodeInfo;
 import io.helenus.engine.schema.system.NodeTables;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.service.ClusterViewSource;
-import io.helenus.engine.server.admin.service.PeerFacts;
+import io.helenus.engine.server.admin.service.PeerGossipStates;
 import io.helenus.engine.server.schema.SchemaService;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.gossip.Endpoint;
@@ -29,7 +29,7 @@ public final class LocalNode {
     private final NodeContext node;
     private final Supplier<@Nullable InetSocketAddress> nativeAddress;
     private final ToLongFunction<Endpoint> epochOf;
-    private final PeerFacts peerFacts = new PeerFacts();
+    private final PeerGossipStates peerFacts = new PeerGossipStates();
     private final ClusterViewSource cluster;
 
     /// @param nativeAddress returns null unless the native protocol server listens
@@ -60,7 +60,7 @@ public final class LocalNode {
     }
 
     /// What the other nodes gossip about themselves.
-    public PeerFacts peerFacts() {
+    public PeerGossipStates peerFacts() {
         return peerFacts;
     }
 

@@ -14,8 +14,8 @@ import io.helenus.engine.query.plan.IndexCondition;
 import io.helenus.engine.query.plan.PartitionRestrictions.TokenRange;
 import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.plan.WhereClause;
+import io.helenus.engine.query.select.AnnOrdering;
 import io.helenus.engine.query.select.Grouping;
-import io.helenus.engine.query.select.Nearest;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.value.Evaluation;
@@ -181,7 +181,7 @@ public final class ReadExplainer {
         if (grouping != null) {
             out.add(Step.AGGREGATE, groups(grouping) + ", on the coordinator");
         }
-        Nearest nearest = plan.nearest();
+        AnnOrdering nearest = plan.nearest();
         if (nearest != null) {
             describeNearest(nearest);
         } else if (plan.sortedColumns() > 0) {
@@ -204,7 +204,7 @@ public final class ReadExplainer {
         return "groups by " + names(columns);
     }
 
-    private void describeNearest(Nearest nearest) {
+    private void describeNearest(AnnOrdering nearest) {
         String ordering = Names.maybeQuote(nearest.name()) + " ANN OF ?";
         out.add(Step.ORDER, ordering + ", ranked on the coordinator");
         if (nearest.usesIndex() && !where.partitions().isKeys()) {

@@ -10,7 +10,7 @@ public interface ArgumentTypes {
     String text(Term term);
 
     /// How well the term fits where the type is expected.
-    Fit fit(Term term, CqlType type);
+    TypeMatch fit(Term term, CqlType type);
 
     /// The type that the term has wherever it stands, or null: literals and markers have none.
     @Nullable CqlType exactType(Term term);

@@ -84,7 +84,7 @@ public final class Functions {
     /// Whether a user-defined function takes these arguments: then it is meant, whatever we have of that name.
     public boolean isOfUser(Term.FunctionCall call, ArgumentTypes types) {
         return users(call).stream()
-                .anyMatch(function -> fit(function, call.arguments(), types) != Fit.NONE);
+                .anyMatch(function -> fit(function, call.arguments(), types) != TypeMatch.NONE);
     }
 
     /// What a call is made with. The terms that are calls: functions, operators, signs and casts.
@@ -144,14 +144,14 @@ public final class Functions {
         List<ScalarFunction> weak = new ArrayList<>();
         for (ScalarFunction candidate : all) {
             if (expected != null
-                    && Fit.of(candidate.returnType(), expected) == Fit.NONE
-                    && !Fit.isStorable(candidate.returnType(), expected)) {
+                    && TypeMatch.of(candidate.returnType(), expected) == TypeMatch.NONE
+                    && !TypeMatch.isStorable(candidate.returnType(), expected)) {
                 continue;
             }
-            Fit fit = fit(candidate, arguments, types);
-            if (fit == Fit.EXACT) {
+            TypeMatch fit = fit(candidate, arguments, types);
+            if (fit == TypeMatch.EXACT) {
                 exact.add(candidate);
-            } else if (fit == Fit.WEAK) {
+            } else if (fit == TypeMatch.WEAK) {
                 weak.add(candidate);
             }
         }
@@ -194,7 +194,7 @@ public final class Functions {
         List<CqlType> possible = new ArrayList<>();
         for (ScalarFunction candidate : candidates(call, arguments, expected, types)) {
             if (!possible.contains(candidate.returnType())
-                    && fit(candidate, arguments, types) != Fit.NONE) {
+                    && fit(candidate, arguments, types) != TypeMatch.NONE) {
                 possible.add(candidate.returnType());
             }
         }
@@ -276,7 +276,7 @@ public final class Functions {
             throw wrongCount(function.qualifiedName(), wanted.size(), arguments.size());
         }
         for (int i = 0; i < wanted.size(); i++) {
-            if (fit(function, i, arguments.get(i), types) == Fit.NONE) {
+            if (fit(function, i, arguments.get(i), types) == TypeMatch.NONE) {
                 throw CqlException.invalid(
                         "Type error: %s cannot be passed as argument %d of function %s of type %s"
                                 .formatted(
@@ -295,23 +295,27 @@ public final class Functions {
                         .formatted(function, wanted, given));
     }
 
-    private static Fit fit(ScalarFunction function, List<Term> arguments, ArgumentTypes types) {
+    private static TypeMatch fit(
+            ScalarFunction function, List<Term> arguments, ArgumentTypes types) {
         List<CqlType> wanted = function.argumentTypes();
         if (wanted.size() != arguments.size()) {
-            return Fit.NONE;
+            return TypeMatch.NONE;
         }
-        Fit worst = Fit.EXACT;
-        for (int i = 0; i < wanted.size() && worst != Fit.NONE; i++) {
+        TypeMatch worst = TypeMatch.EXACT;
+        for (int i = 0; i < wanted.size() && worst != TypeMatch.NONE; i++) {
             worst = worst.and(fit(function, i, arguments.get(i), types));
         }
         return worst;
     }
 
-    private static Fit fit(ScalarFunction function, int index, Term argument, ArgumentTypes types) {
+    private static TypeMatch fit(
+            ScalarFunction function, int index, Term argument, ArgumentTypes types) {
         CqlType wanted = function.argumentTypes().get(index);
-        Fit fit = types.fit(argument, wanted);
+        TypeMatch fit = types.fit(argument, wanted);
         CqlType withCells = function.typeWithCells(index);
-        return fit == Fit.NONE && !withCells.equals(wanted) ? types.fit(argument, withCells) : fit;
+        return fit == TypeMatch.NONE && !withCells.equals(wanted)
+                ? types.fit(argument, withCells)
+                : fit;
     }
 
     private static ScalarFunction none(

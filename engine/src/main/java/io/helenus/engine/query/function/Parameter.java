@@ -102,7 +102,7 @@ record Parameter(String text, String wanted, Inference inference, Predicate<CqlT
                 },
                 type ->
                         Arrays.stream(accepted)
-                                .anyMatch(wanted -> Fit.of(type, wanted) != Fit.NONE));
+                                .anyMatch(wanted -> TypeMatch.of(type, wanted) != TypeMatch.NONE));
     }
 
     /// The same type as that of another argument, if this one does not tell its own.

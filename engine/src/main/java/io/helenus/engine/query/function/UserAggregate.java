@@ -9,8 +9,8 @@ import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.FunctionSignature;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.types.CqlType;
+import io.helenus.engine.udf.AggregateState;
 import io.helenus.engine.udf.FunctionRuntime;
-import io.helenus.engine.udf.KeptState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -96,7 +96,7 @@ public final class UserAggregate implements ScalarFunction {
 
     /// What has been gathered of a group of rows. One thread at a time.
     public final class Group {
-        private final KeptState state = new KeptState();
+        private final AggregateState state = new AggregateState();
 
         /// The state is still that of `INITCOND`, which is there as bytes.
         private boolean isInitial = true;

@@ -9,9 +9,9 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ddl.FunctionSupport;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NormalForm;
+import io.helenus.engine.udf.AggregateState;
 import io.helenus.engine.udf.CompiledFunction;
 import io.helenus.engine.udf.FunctionRuntime;
-import io.helenus.engine.udf.KeptState;
 import io.helenus.engine.udf.types.JavaCodec;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
@@ -87,7 +87,7 @@ public final class UserFunction implements ScalarFunction {
     /// Whether the function is called for these arguments: many are not if one is null.
     ///
     /// @param first stands for the first argument, if there is one
-    private boolean takes(@Nullable KeptState first, Slice[] arguments) {
+    private boolean takes(@Nullable AggregateState first, Slice[] arguments) {
         if (schema.calledOnNullInput()) {
             return true;
         }
@@ -109,7 +109,8 @@ public final class UserFunction implements ScalarFunction {
     }
 
     /// @param first stands for the first argument, if there is one
-    void execute(Evaluation evaluation, @Nullable KeptState first, Slice[] arguments, Slice out) {
+    void execute(
+            Evaluation evaluation, @Nullable AggregateState first, Slice[] arguments, Slice out) {
         requireEnabled();
         if (!takes(first, arguments)) {
             out.setNull();
@@ -128,7 +129,10 @@ public final class UserFunction implements ScalarFunction {
     /// @param next takes the result
     /// @return false if it was not called
     boolean accumulate(
-            Evaluation evaluation, @Nullable KeptState first, Slice[] arguments, KeptState next) {
+            Evaluation evaluation,
+            @Nullable AggregateState first,
+            Slice[] arguments,
+            AggregateState next) {
         if (!takes(first, arguments)) {
             return false;
         }
@@ -142,7 +146,7 @@ public final class UserFunction implements ScalarFunction {
     }
 
     /// Gives what [#accumulate] has left as a value.
-    void write(Evaluation evaluation, KeptState state, Slice out) {
+    void write(Evaluation evaluation, AggregateState state, Slice out) {
         ByteWriter arena = evaluation.arena();
         int at = arena.length();
         setResult(compiled().write(state, arena, evaluation.functionCalls()), arena, at, out);
@@ -172,7 +176,7 @@ public final class UserFunction implements ScalarFunction {
         }
     }
 
-    private CompiledFunction.Arguments decoded(@Nullable KeptState first, Slice[] arguments) {
+    private CompiledFunction.Arguments decoded(@Nullable AggregateState first, Slice[] arguments) {
         return index ->
                 index == 0 && first != null ? first.value() : decode(index, arguments[index]);
     }

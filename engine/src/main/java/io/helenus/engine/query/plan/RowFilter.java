@@ -295,7 +295,7 @@ public final class RowFilter {
                     && (index == null
                             || !index.leavesOut(actual)
                                     && (!index.mapsAddresses()
-                                            || isInRange(Addresses.compare(actual, bound))));
+                                            || isInRange(InetOrder.compare(actual, bound))));
         }
 
         /// @param order of a value and the bound

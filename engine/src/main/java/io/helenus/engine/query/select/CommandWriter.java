@@ -162,7 +162,7 @@ final class CommandWriter {
     ///
     /// @param count how many; more than [#NEAREST_MAX] for all rows
     void seekNearest(SelectPlan plan, float[] wanted, int count) {
-        Nearest nearest = plan.nearest();
+        AnnOrdering nearest = plan.nearest();
         command.seekNearest(
                 nearest == null || count > NEAREST_MAX
                         ? null

@@ -179,13 +179,13 @@ public final class ExistingRows {
             told.add(statics);
         }
         List<ColumnSchema> columns = told.isEmpty() ? List.of() : shown;
-        Applied.writeMetadata(table, columns, protocolVersion, body);
+        AppliedColumn.writeMetadata(table, columns, protocolVersion, body);
         body.writeInt(Math.max(1, told.size()));
         if (told.isEmpty()) {
-            Applied.writeValue(false, body);
+            AppliedColumn.writeValue(false, body);
         }
         for (byte[][] values : told) {
-            Applied.writeValue(false, body);
+            AppliedColumn.writeValue(false, body);
             for (ColumnSchema column : columns) {
                 boolean isKnown = column.isPrimaryKey() || known.contains(column);
                 byte[] value =

@@ -16,14 +16,14 @@ final class PartitionsRead {
     /// More rows than may be looked at here.
     private static final int TOO_MANY = -1;
 
-    private final OfferedRows rows;
+    private final RowScanner rows;
     private final RowReader reader;
     private final ReadBudget budget;
     private final ReadGuard guard;
     private final PageWriter page;
 
     PartitionsRead(
-            OfferedRows rows,
+            RowScanner rows,
             RowReader reader,
             ReadBudget budget,
             ReadGuard guard,

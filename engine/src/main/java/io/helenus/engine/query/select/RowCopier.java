@@ -8,7 +8,7 @@ import io.helenus.sstable.model.RowReader;
 
 /// The fast path of a plan with a [CopyPlan]: copies a run of live rows from a cursor to the page. It works out the
 /// limits once for the run, and stops before anything that needs a decision: a deletion, a static row, a row that is
-/// not live, a limit or a checkpoint. The general path ([RowReader], [OfferedRows], [PageWriter#take]) handles that
+/// not live, a limit or a checkpoint. The general path ([RowReader], [RowScanner], [PageWriter#take]) handles that
 /// item, and then the next run begins. Reused; one thread.
 final class RowCopier {
     private final RowReader reader;

@@ -61,7 +61,7 @@ public final class SelectAnalyzer {
 
     /// @param text of the statement, for the fingerprint of its paging states
     public SelectPlan analyze(Select select, String text) {
-        Select.ByNearest byNearest = NearestAnalyzer.of(select);
+        Select.ByNearest byNearest = AnnAnalyzer.of(select);
         List<Selector> selectors = new ArrayList<>();
         List<ColumnSpec> specs = new ArrayList<>();
         SelectorBinder selectorBinder =
@@ -101,10 +101,10 @@ public final class SelectAnalyzer {
         if (grouping != null) {
             selectors.replaceAll(selector -> selector.ofGroup(aggregateFunctions));
         }
-        Nearest nearest =
+        AnnOrdering nearest =
                 byNearest == null
                         ? null
-                        : new NearestAnalyzer(table, indexes)
+                        : new AnnAnalyzer(table, indexes)
                                 .analyze(
                                         select,
                                         byNearest,
@@ -236,7 +236,7 @@ public final class SelectAnalyzer {
             throw CqlException.invalid(
                     "PER PARTITION LIMIT is not allowed with SELECT DISTINCT queries");
         }
-        boolean isByNearest = NearestAnalyzer.of(select) != null;
+        boolean isByNearest = AnnAnalyzer.of(select) != null;
         if (where.clusteringRestricted() || where.regularRestricted() || isByNearest) {
             throw CqlException.invalid(
                     "SELECT DISTINCT with WHERE clause only supports restriction by partition key and/or static columns.");

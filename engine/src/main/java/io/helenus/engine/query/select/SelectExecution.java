@@ -42,7 +42,7 @@ public final class SelectExecution {
     private final PageWriter page;
     private final SelectValues values;
     private final CommandWriter commands;
-    private final OfferedRows rows;
+    private final RowScanner rows;
     private final PartitionsRead partitions;
     private final TokensRead tokens;
     private int nearestAsked; // rows
@@ -58,7 +58,7 @@ public final class SelectExecution {
         page = new PageWriter(workspace.evaluation, guard.pageBytesMax(), spares);
         values = new SelectValues(workspace.evaluation);
         commands = new CommandWriter(workspace);
-        rows = new OfferedRows(workspace.evaluation, reader, values, budget, guard, page);
+        rows = new RowScanner(workspace.evaluation, reader, values, budget, guard, page);
         partitions = new PartitionsRead(rows, reader, budget, guard, page);
         tokens = new TokensRead(rows, reader, budget, page);
     }

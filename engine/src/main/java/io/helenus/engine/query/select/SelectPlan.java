@@ -38,7 +38,7 @@ public record SelectPlan(
         boolean allowFiltering,
         boolean reversed,
         int sortedColumns,
-        @Nullable Nearest nearest,
+        @Nullable AnnOrdering nearest,
         @Nullable Grouping grouping,
         List<Aggregate> aggregateFunctions,
         boolean simpleRow,

@@ -55,7 +55,7 @@ final class SelectValues {
         for (RowFilter filter : plan.where().filters()) {
             checks.add(filter.bind(evaluation));
         }
-        Nearest nearest = plan.nearest();
+        AnnOrdering nearest = plan.nearest();
         if (nearest != null) {
             wantedVector = nearest.bind(evaluation, slice);
             checkNearest(limit(plan.limit()), request);
@@ -84,11 +84,11 @@ final class SelectValues {
     }
 
     private static void checkNearest(int limit, Request request) {
-        if (limit > Nearest.ROWS_MAX) {
+        if (limit > AnnOrdering.ROWS_MAX) {
             throw CqlException.invalid(
                     "Use of ANN OF in an ORDER BY clause requires a LIMIT that is not greater than %d. LIMIT was %s"
                             .formatted(
-                                    Nearest.ROWS_MAX,
+                                    AnnOrdering.ROWS_MAX,
                                     limit == Integer.MAX_VALUE ? "NO LIMIT" : limit));
         }
         if (request.pageSize > 0 && request.pageSize < limit) {

@@ -12,13 +12,13 @@ import org.jspecify.annotations.Nullable;
 /// Scans all partitions of a token range. Restrictions on clustering columns are checked row by row. Reusable; not
 /// thread-safe.
 final class TokensRead {
-    private final OfferedRows rows;
+    private final RowScanner rows;
     private final RowReader reader;
     private final ReadBudget budget;
     private final PageWriter page;
     private final ByteWriter key = new ByteWriter(256);
 
-    TokensRead(OfferedRows rows, RowReader reader, ReadBudget budget, PageWriter page) {
+    TokensRead(RowScanner rows, RowReader reader, ReadBudget budget, PageWriter page) {
         this.rows = rows;
         this.reader = reader;
         this.budget = budget;

@@ -8,7 +8,7 @@
 /// | `CommandWriter`  | builds the read command for the coordinator                      |
 /// | `PartitionsRead` | reads partitions by key                                          |
 /// | `TokensRead`     | reads a token range                                              |
-/// | `OfferedRows`    | decodes and filters rows, and passes the matches to the page     |
+/// | `RowScanner`    | decodes and filters rows, and passes the matches to the page     |
 /// | `PageWriter`     | writes rows or groups, and enforces the limits                   |
 /// | `RowCopier`      | the fast path: copies runs of rows by the plan's `CopyPlan`      |
 /// | `SuppliedPage`   | takes rows from another source, such as a change feed            |

@@ -2,8 +2,8 @@ package io.helenus.engine.query.selector;
 
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
@@ -80,10 +80,10 @@ public final class AggregateBinder {
         @Nullable CqlType best = null;
         List<CqlType> fitting = new ArrayList<>();
         for (CqlType type : arguments.size() == 1 ? NumberSum.types() : List.<CqlType>of()) {
-            Fit fit = types.fit(arguments.getFirst(), type);
-            if (fit == Fit.EXACT) {
+            TypeMatch fit = types.fit(arguments.getFirst(), type);
+            if (fit == TypeMatch.EXACT) {
                 best = type;
-            } else if (fit != Fit.NONE) {
+            } else if (fit != TypeMatch.NONE) {
                 fitting.add(type);
             }
         }

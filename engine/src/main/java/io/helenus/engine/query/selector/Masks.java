@@ -4,9 +4,9 @@ import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.query.function.ArgumentTypes;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.query.function.UserFunction;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
@@ -165,8 +165,8 @@ public final class Masks {
         }
 
         @Override
-        public Fit fit(Term term, CqlType type) {
-            return Fit.of(exactType(term), type);
+        public TypeMatch fit(Term term, CqlType type) {
+            return TypeMatch.of(exactType(term), type);
         }
 
         @Override

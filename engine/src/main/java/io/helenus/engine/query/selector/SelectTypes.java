@@ -1,8 +1,8 @@
 package io.helenus.engine.query.selector;
 
 import io.helenus.cql.ast.Term;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.query.term.TermTypes;
 import io.helenus.engine.query.term.TypeResolver;
 import io.helenus.engine.types.CqlType;
@@ -45,13 +45,13 @@ final class SelectTypes extends TermTypes {
     }
 
     @Override
-    protected Fit fitOfRow(Term.OfRow term, CqlType type) {
-        return Fit.of(binder.bindOnce(term).type(), type);
+    protected TypeMatch fitOfRow(Term.OfRow term, CqlType type) {
+        return TypeMatch.of(binder.bindOnce(term).type(), type);
     }
 
     @Override
-    protected Fit fitOfCall(Term call, CqlType type) {
-        return Fit.of(binder.bindOnce(call).type(), type);
+    protected TypeMatch fitOfCall(Term call, CqlType type) {
+        return TypeMatch.of(binder.bindOnce(call).type(), type);
     }
 
     @Override

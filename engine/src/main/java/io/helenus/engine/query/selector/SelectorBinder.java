@@ -6,10 +6,10 @@ import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.cql.ast.TypeName;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.Operators;
 import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.query.function.UserAggregate;
 import io.helenus.engine.query.function.UserFunction;
 import io.helenus.engine.query.plan.WhereAnalyzer;
@@ -145,7 +145,7 @@ public final class SelectorBinder {
         if (type == null) {
             throw noType(term);
         }
-        if (exact == null && types.fit(term, type) == Fit.NONE) {
+        if (exact == null && types.fit(term, type) == TypeMatch.NONE) {
             throw CqlException.invalid(
                     "%s is not of the expected type: %s".formatted(name(term), type.cqlName()));
         }
@@ -207,7 +207,7 @@ public final class SelectorBinder {
     /// `(type) value`: says which type is meant, and converts nothing.
     private Selector hint(Term.TypeHint hint) {
         CqlType type = binder.types().resolve(hint.type()).freeze();
-        if (types.fit(hint.term(), type) == Fit.NONE) {
+        if (types.fit(hint.term(), type) == TypeMatch.NONE) {
             throw CqlException.invalid(
                     "Cannot assign value %s to %s of type %s"
                             .formatted(name(hint), name(hint), type.cqlName()));

@@ -1,8 +1,8 @@
 package io.helenus.engine.query.term;
 
 import io.helenus.cql.ast.Term;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.types.CqlType;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +16,8 @@ final class ReferenceTypes extends TermTypes {
     }
 
     @Override
-    protected Fit fitOfRow(Term.OfRow term, CqlType type) {
-        return Fit.fitAsIs(references.typeOf(term).freeze(), type.freeze());
+    protected TypeMatch fitOfRow(Term.OfRow term, CqlType type) {
+        return TypeMatch.fitAsIs(references.typeOf(term).freeze(), type.freeze());
     }
 
     @Override

@@ -5,9 +5,9 @@ import io.helenus.cql.ast.Identifier;
 import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.ListType;
@@ -120,7 +120,7 @@ public final class TermBinder {
                     "%s is not a value that %s can take: it refers to a row"
                             .formatted(CqlFormatter.format(row), receiver.name()));
         }
-        if (terms.fit(row, receiver.type()) == Fit.NONE) {
+        if (terms.fit(row, receiver.type()) == TypeMatch.NONE) {
             throw CqlException.invalid(
                     "Type error: cannot assign %s (type %s) to %s (type %s)"
                             .formatted(
@@ -260,7 +260,7 @@ public final class TermBinder {
             CqlType fieldType = type.fieldTypes().get(i);
             Term term = byName.getOrDefault(name, Term.NULL);
             ColumnSpec part = receiver.withName(receiver.name() + "." + name).withType(fieldType);
-            if (terms.fit(term, fieldType) == Fit.NONE) {
+            if (terms.fit(term, fieldType) == TypeMatch.NONE) {
                 throw CqlException.invalid(
                         "Invalid user type literal for %s: field %s is not of type %s"
                                 .formatted(receiver.name(), name, fieldType.cqlName()));
@@ -294,7 +294,7 @@ public final class TermBinder {
         for (int i = 0; i < tuple.elements().size(); i++) {
             CqlType componentType = componentTypes.get(i);
             Term term = tuple.elements().get(i);
-            if (terms.fit(term, componentType) == Fit.NONE) {
+            if (terms.fit(term, componentType) == TypeMatch.NONE) {
                 throw CqlException.invalid(
                         "Invalid tuple literal for %s: component %d is not of type %s"
                                 .formatted(receiver.name(), i, componentType.cqlName()));
@@ -309,12 +309,12 @@ public final class TermBinder {
 
     private ValueTerm hint(Term.TypeHint hint, ColumnSpec receiver) {
         CqlType type = types.resolve(hint.type());
-        if (terms.fit(hint.term(), type) == Fit.NONE) {
+        if (terms.fit(hint.term(), type) == TypeMatch.NONE) {
             throw CqlException.invalid(
                     "Cannot cast value %s to type %s"
                             .formatted(terms.text(hint.term()), type.cqlName()));
         }
-        if (terms.fit(hint, receiver.type()) == Fit.NONE) {
+        if (terms.fit(hint, receiver.type()) == TypeMatch.NONE) {
             throw CqlException.invalid(
                     "Cannot assign value %s to %s of type %s"
                             .formatted(
@@ -325,7 +325,7 @@ public final class TermBinder {
 
     private void requireFit(
             Term term, CqlType type, String what, String part, ColumnSpec receiver) {
-        if (terms.fit(term, type) == Fit.NONE) {
+        if (terms.fit(term, type) == TypeMatch.NONE) {
             throw CqlException.invalid(
                     "Invalid %s literal for %s: %s %s is not of type %s"
                             .formatted(
@@ -346,7 +346,7 @@ public final class TermBinder {
     /// A call whose arguments do not depend on a row, as the value of `receiver`.
     private ValueTerm call(Term call, ColumnSpec receiver) {
         ScalarFunction function = functions.bind(call, receiver.type(), terms);
-        if (!Fit.isStorable(function.returnType(), receiver.type())) {
+        if (!TypeMatch.isStorable(function.returnType(), receiver.type())) {
             throw CqlException.invalid(
                     "Type error: cannot assign result of %s (type %s) to %s (type %s)"
                             .formatted(

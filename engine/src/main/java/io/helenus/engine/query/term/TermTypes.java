@@ -4,8 +4,8 @@ import io.helenus.cql.CqlFormatter;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.function.ArgumentTypes;
-import io.helenus.engine.query.function.Fit;
 import io.helenus.engine.query.function.Functions;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
@@ -39,7 +39,7 @@ public class TermTypes implements ArgumentTypes {
     private final Functions functions;
 
     /// A chain of operators asks the same of its parts for every overload.
-    private final IdentityHashMap<Term, Map<CqlType, Fit>> answers = new IdentityHashMap<>();
+    private final IdentityHashMap<Term, Map<CqlType, TypeMatch>> answers = new IdentityHashMap<>();
 
     /// The same for the types that calls have by themselves; null for those that have none.
     private final IdentityHashMap<Term, @Nullable CqlType> resultTypes = new IdentityHashMap<>();
@@ -64,12 +64,12 @@ public class TermTypes implements ArgumentTypes {
     }
 
     @Override
-    public final Fit fit(Term term, CqlType type) {
+    public final TypeMatch fit(Term term, CqlType type) {
         if (term instanceof Term.Literal literal) {
             return fitOfLiteral(literal, type);
         }
-        Map<CqlType, Fit> known = answers.computeIfAbsent(term, _ -> new HashMap<>());
-        Fit answer = known.get(type);
+        Map<CqlType, TypeMatch> known = answers.computeIfAbsent(term, _ -> new HashMap<>());
+        TypeMatch answer = known.get(type);
         if (answer == null) {
             answer = decide(term, type);
             known.put(type, answer);
@@ -77,10 +77,10 @@ public class TermTypes implements ArgumentTypes {
         return answer;
     }
 
-    private Fit decide(Term term, CqlType type) {
+    private TypeMatch decide(Term term, CqlType type) {
         return switch (term) {
-            case Term.Null _ -> type == NativeType.COUNTER ? Fit.NONE : Fit.WEAK;
-            case Term.BindMarker _ -> Fit.WEAK;
+            case Term.Null _ -> type == NativeType.COUNTER ? TypeMatch.NONE : TypeMatch.WEAK;
+            case Term.BindMarker _ -> TypeMatch.WEAK;
             case Term.Literal literal -> fitOfLiteral(literal, type);
             case Term.ListLiteral(List<Term> elements) ->
                     switch (type) {
@@ -88,39 +88,40 @@ public class TermTypes implements ArgumentTypes {
                         case VectorType vector ->
                                 elements.size() == vector.dimension()
                                         ? fitAll(elements, vector.element())
-                                        : Fit.NONE;
-                        default -> Fit.NONE;
+                                        : TypeMatch.NONE;
+                        default -> TypeMatch.NONE;
                     };
             case Term.SetLiteral(List<Term> elements) ->
                     switch (type) {
                         case SetType set -> fitAll(elements, set.element());
-                        case MapType _ -> elements.isEmpty() ? Fit.WEAK : Fit.NONE;
-                        default -> Fit.NONE;
+                        case MapType _ -> elements.isEmpty() ? TypeMatch.WEAK : TypeMatch.NONE;
+                        default -> TypeMatch.NONE;
                     };
             case Term.MapLiteral(List<Term.MapEntry> entries) -> fitOfMap(entries, type);
             case Term.UdtLiteral(List<Term.FieldValue> fields) ->
-                    type instanceof UserType user ? fitOfFields(fields, user) : Fit.NONE;
+                    type instanceof UserType user ? fitOfFields(fields, user) : TypeMatch.NONE;
             case Term.TupleLiteral(List<Term> elements) -> fitOfTuple(elements, type);
-            case Term.TypeHint hint -> Fit.fitAsIs(hinted(hint), type);
+            case Term.TypeHint hint -> TypeMatch.fitAsIs(hinted(hint), type);
             case Term.FunctionCall _, Term.Cast _, Term.Arithmetic _, Term.Negation _ ->
                     fitOfCall(term, type);
             case Term.OfRow _ -> fitOfRow((Term.OfRow) term, type);
         };
     }
 
-    protected Fit fitOfRow(Term.OfRow term, CqlType type) {
-        return Fit.WEAK; // what is wrong with it is said when it is bound
+    protected TypeMatch fitOfRow(Term.OfRow term, CqlType type) {
+        return TypeMatch.WEAK; // what is wrong with it is said when it is bound
     }
 
     /// Where a part of the call has no overload for the type, Apache Cassandra may choose one all the same. What is
     /// wrong with a call is said when it is bound: then more is known.
-    protected Fit fitOfCall(Term call, CqlType type) {
+    protected TypeMatch fitOfCall(Term call, CqlType type) {
         try {
             CqlType returned = functions.resolve(call, type, this).returnType();
-            Fit fit = Fit.fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
-            return functions.isGeneric(call) ? fit.and(Fit.WEAK) : fit;
+            TypeMatch fit =
+                    TypeMatch.fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
+            return functions.isGeneric(call) ? fit.and(TypeMatch.WEAK) : fit;
         } catch (CqlException e) {
-            return fitsAnyhow(call, type) ? Fit.WEAK : Fit.NONE;
+            return fitsAnyhow(call, type) ? TypeMatch.WEAK : TypeMatch.NONE;
         }
     }
 
@@ -128,41 +129,42 @@ public class TermTypes implements ArgumentTypes {
         try {
             List<CqlType> possible = functions.possibleTypes(call, type, this);
             return possible.isEmpty()
-                    || possible.stream().anyMatch(other -> Fit.fitAsIs(other, type) != Fit.NONE);
+                    || possible.stream()
+                            .anyMatch(other -> TypeMatch.fitAsIs(other, type) != TypeMatch.NONE);
         } catch (CqlException e) {
             return true;
         }
     }
 
-    private Fit fitOfMap(List<Term.MapEntry> entries, CqlType type) {
+    private TypeMatch fitOfMap(List<Term.MapEntry> entries, CqlType type) {
         if (type instanceof UserType user) {
             List<Term.FieldValue> fields = new ArrayList<>();
             for (Term.MapEntry entry : entries) {
                 if (!(entry.key() instanceof Term.Column(var name))) {
-                    return Fit.NONE;
+                    return TypeMatch.NONE;
                 }
                 fields.add(new Term.FieldValue(name, entry.value()));
             }
             return fitOfFields(fields, user);
         }
         if (!(type instanceof MapType map)) {
-            return Fit.NONE;
+            return TypeMatch.NONE;
         }
-        Fit worst = entries.isEmpty() ? Fit.WEAK : Fit.EXACT;
+        TypeMatch worst = entries.isEmpty() ? TypeMatch.WEAK : TypeMatch.EXACT;
         for (Term.MapEntry entry : entries) {
             worst = worst.and(fit(entry.key(), map.key())).and(fit(entry.value(), map.value()));
         }
         return worst;
     }
 
-    private Fit fitOfFields(List<Term.FieldValue> fields, UserType type) {
+    private TypeMatch fitOfFields(List<Term.FieldValue> fields, UserType type) {
         for (Term.FieldValue field : fields) {
             int index = type.fieldNames().indexOf(field.field().text());
-            if (index >= 0 && fit(field.value(), type.fieldTypes().get(index)) == Fit.NONE) {
-                return Fit.NONE;
+            if (index >= 0 && fit(field.value(), type.fieldTypes().get(index)) == TypeMatch.NONE) {
+                return TypeMatch.NONE;
             }
         }
-        return Fit.WEAK;
+        return TypeMatch.WEAK;
     }
 
     /// Whether what stands in parentheses is a tuple, where a value of the type is expected: a user type takes its
@@ -170,34 +172,35 @@ public class TermTypes implements ArgumentTypes {
     public boolean isTuple(List<Term> elements, CqlType type) {
         return type instanceof TupleType
                 || type instanceof UserType
-                        && (elements.size() != 1 || fit(elements.getFirst(), type) == Fit.NONE);
+                        && (elements.size() != 1
+                                || fit(elements.getFirst(), type) == TypeMatch.NONE);
     }
 
-    private Fit fitOfTuple(List<Term> elements, CqlType type) {
+    private TypeMatch fitOfTuple(List<Term> elements, CqlType type) {
         if (!isTuple(elements, type)) {
-            return elements.size() == 1 ? fit(elements.getFirst(), type) : Fit.NONE;
+            return elements.size() == 1 ? fit(elements.getFirst(), type) : TypeMatch.NONE;
         }
         List<CqlType> componentTypes = type.subTypes();
         if (elements.size() > componentTypes.size()) {
-            return Fit.NONE;
+            return TypeMatch.NONE;
         }
         for (int i = 0; i < elements.size(); i++) {
-            if (fit(elements.get(i), componentTypes.get(i)) == Fit.NONE) {
-                return Fit.NONE;
+            if (fit(elements.get(i), componentTypes.get(i)) == TypeMatch.NONE) {
+                return TypeMatch.NONE;
             }
         }
-        return Fit.WEAK;
+        return TypeMatch.WEAK;
     }
 
-    private static Fit fitOfLiteral(Term.Literal literal, CqlType type) {
+    private static TypeMatch fitOfLiteral(Term.Literal literal, CqlType type) {
         if (!type.accepts(TermBinder.kind(literal.kind()))) {
-            return Fit.NONE;
+            return TypeMatch.NONE;
         }
-        return type == preferred(literal) ? Fit.EXACT : Fit.WEAK;
+        return type == preferred(literal) ? TypeMatch.EXACT : TypeMatch.WEAK;
     }
 
-    private Fit fitAll(List<Term> elements, CqlType type) {
-        Fit worst = elements.isEmpty() ? Fit.WEAK : Fit.EXACT;
+    private TypeMatch fitAll(List<Term> elements, CqlType type) {
+        TypeMatch worst = elements.isEmpty() ? TypeMatch.WEAK : TypeMatch.EXACT;
         for (Term element : elements) {
             worst = worst.and(fit(element, type));
         }
@@ -286,7 +289,7 @@ public class TermTypes implements ArgumentTypes {
             }
         }
         for (CqlType type : types) {
-            if (types.stream().allMatch(other -> Fit.of(other, type) != Fit.NONE)) {
+            if (types.stream().allMatch(other -> TypeMatch.of(other, type) != TypeMatch.NONE)) {
                 return type;
             }
         }

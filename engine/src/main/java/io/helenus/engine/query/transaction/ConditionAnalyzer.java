@@ -5,7 +5,7 @@ import io.helenus.cql.ast.ComparisonOperator;
 import io.helenus.cql.ast.Term;
 import io.helenus.cql.ast.Transaction;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.function.Fit;
+import io.helenus.engine.query.function.TypeMatch;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.TermTypes;
@@ -44,7 +44,7 @@ final class ConditionAnalyzer {
         CqlType ofLeft = types.exactType(left);
         boolean leftDecides =
                 types.exactType(right) == null
-                        || ofLeft != null && types.fit(right, ofLeft) != Fit.NONE;
+                        || ofLeft != null && types.fit(right, ofLeft) != TypeMatch.NONE;
         ColumnSpec spec = spec(leftDecides ? left : right);
         boolean orders = operator != ComparisonOperator.EQ && operator != ComparisonOperator.NE;
         if (orders && spec.type().referencesDuration()) {

@@ -15,7 +15,7 @@ import io.helenus.engine.query.access.Requirement;
 import io.helenus.engine.query.plan.ModificationAnalyzer;
 import io.helenus.engine.query.plan.ModificationPlan;
 import io.helenus.engine.query.result.ResultMetadata;
-import io.helenus.engine.query.select.Applied;
+import io.helenus.engine.query.select.AppliedColumn;
 import io.helenus.engine.query.select.SelectAnalyzer;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.selector.Masks;
@@ -246,7 +246,7 @@ public final class TransactionAnalyzer {
             case null -> {
                 if (!transaction.conditions().isEmpty()) {
                     returned.add(new TransactionPlan.Applied());
-                    returnedSpecs.add(Applied.spec(first));
+                    returnedSpecs.add(AppliedColumn.spec(first));
                 }
             }
         }
@@ -263,7 +263,7 @@ public final class TransactionAnalyzer {
                 && name.name().text().equals("applied")
                 && arguments.isEmpty()) {
             returned.add(new TransactionPlan.Applied());
-            spec = Applied.spec(first);
+            spec = AppliedColumn.spec(first);
         } else {
             throw CqlException.invalid(
                     "A SELECT without FROM returns references such as a.v and applied(), not "

@@ -17,7 +17,7 @@ import io.helenus.engine.query.Statement;
 import io.helenus.engine.query.StoredValueReader;
 import io.helenus.engine.query.Worker;
 import io.helenus.engine.query.plan.WriteTimes;
-import io.helenus.engine.query.select.Applied;
+import io.helenus.engine.query.select.AppliedColumn;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.changefeed.capture.ChangeCapture;
@@ -315,7 +315,7 @@ final class BatchRun {
     /// What the client is told when all is written. Not to be changed.
     byte[] answer() {
         for (BatchPart part : batch.parts()) {
-            Applied applied = part.write().applied();
+            AppliedColumn applied = part.write().applied();
             if (applied != null) {
                 return applied.answer(request.protocolVersion);
             }

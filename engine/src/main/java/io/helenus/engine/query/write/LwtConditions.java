@@ -8,7 +8,7 @@ import io.helenus.engine.query.Worker;
 import io.helenus.engine.query.plan.ColumnCondition;
 import io.helenus.engine.query.plan.IfClause;
 import io.helenus.engine.query.plan.ModificationPlan;
-import io.helenus.engine.query.select.Applied;
+import io.helenus.engine.query.select.AppliedColumn;
 import io.helenus.engine.query.select.ExistingRows;
 import io.helenus.engine.query.selector.Masks;
 import io.helenus.engine.replication.read.PositionRange;
@@ -107,7 +107,7 @@ final class LwtConditions {
         }
         partition = prefix;
         writesRows |= plan.writesRows();
-        Applied applied = write.applied();
+        AppliedColumn applied = write.applied();
         if (applied != null) {
             masks = applied.masks();
         }

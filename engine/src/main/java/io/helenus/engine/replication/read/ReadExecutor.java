@@ -10,10 +10,10 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.storage.ReadContext;
 import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.RowResult;
-import io.helenus.engine.storage.index.format.CommonPlaces;
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.PlaceList;
-import io.helenus.engine.storage.index.format.Places;
+import io.helenus.engine.storage.index.format.PositionIntersection;
+import io.helenus.engine.storage.index.format.PositionIterator;
+import io.helenus.engine.storage.index.format.PositionList;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
@@ -262,10 +262,10 @@ public final class ReadExecutor implements AutoCloseable {
         /// Null if no index makes it shorter.
         private @Nullable RowCursor narrowed(byte[] from, byte[] to, boolean withStatics) {
             ReadMode readMode = mode == ReadMode.SCAN ? ReadMode.FILL : mode;
-            Places places = places(readMode);
+            PositionIterator places = places(readMode);
             IndexSearch nearest = command().nearest();
             if (nearest != null && (places == null || areMany(places, nearest.count()))) {
-                PlaceList near = view().nearest(nearest, from, to);
+                PositionList near = view().nearest(nearest, from, to);
                 hasFarther |= near.count() >= nearest.count();
                 places = near;
             } else if (nearest != null) {
@@ -276,7 +276,7 @@ public final class ReadExecutor implements AutoCloseable {
 
         /// Whether it takes longer to look at all of these rows than to find some of them among the nearest of the
         /// table. Closes the places.
-        private boolean areMany(Places places, int wanted) {
+        private boolean areMany(PositionIterator places, int wanted) {
             try (places) {
                 long few = view().countToCompare(wanted);
                 long count = 0;
@@ -288,19 +288,19 @@ public final class ReadExecutor implements AutoCloseable {
         }
 
         /// Those that meet the conditions on indexed columns; null if that are most.
-        private @Nullable Places places(ReadMode readMode) {
-            Places places = null;
+        private @Nullable PositionIterator places(ReadMode readMode) {
+            PositionIterator places = null;
             try {
                 for (IndexSearch search : command().searches()) {
                     boolean isWide = view().isWide(search);
-                    Places more = view().places(search, readMode);
+                    PositionIterator more = view().places(search, readMode);
                     if (more == null) {
                         throw new IndexNotBuiltException();
                     }
                     if (isWide) {
                         more.close();
                     } else {
-                        places = places == null ? more : new CommonPlaces(places, more);
+                        places = places == null ? more : new PositionIntersection(places, more);
                     }
                 }
                 return places;

@@ -4,10 +4,10 @@ import io.helenus.engine.cluster.placement.ReplicaSet;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.replica.protocol.ReadResponseCursor;
-import io.helenus.engine.storage.index.format.CommonPlaces;
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.PlaceList;
-import io.helenus.engine.storage.index.format.Places;
+import io.helenus.engine.storage.index.format.PositionIntersection;
+import io.helenus.engine.storage.index.format.PositionIterator;
+import io.helenus.engine.storage.index.format.PositionList;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -236,14 +236,14 @@ final class ReplicaIndexScan implements RowCursor {
         }
         List<Integer> used = sparse(rests, left);
         byte[] rest = null;
-        Places common = null;
+        PositionIterator common = null;
         for (int i : used) {
             rest = earlier(rest, rests.get(i));
         }
         for (int i : used) {
-            Places more =
-                    new PlaceList(places(named.answers(), named.section(searches.get(i)), rest));
-            common = common == null ? more : new CommonPlaces(common, more);
+            PositionIterator more =
+                    new PositionList(places(named.answers(), named.section(searches.get(i)), rest));
+            common = common == null ? more : new PositionIntersection(common, more);
         }
         for (int i = searches.size() - 1; i >= 0; i--) {
             if (!used.contains(i)) {
@@ -351,7 +351,7 @@ final class ReplicaIndexScan implements RowCursor {
         return position;
     }
 
-    private static List<byte[]> all(@Nullable Places places) {
+    private static List<byte[]> all(@Nullable PositionIterator places) {
         List<byte[]> all = new ArrayList<>();
         while (places != null && places.next()) {
             int at = places.offset();

@@ -14,8 +14,8 @@ import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.PlaceCursor;
-import io.helenus.engine.storage.index.format.Places;
+import io.helenus.engine.storage.index.format.PositionCursor;
+import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.BlockNotCachedException;
@@ -235,14 +235,14 @@ public final class ReplicaReader {
             throw BlockNotCachedException.INSTANCE; // all of them are looked through
         }
         if (search.isNearest()) {
-            Places nearest = view.nearest(search, range.start, range.end);
-            return new PlaceCursor(nearest, range.start, range.end);
+            PositionIterator nearest = view.nearest(search, range.start, range.end);
+            return new PositionCursor(nearest, range.start, range.end);
         }
-        Places places = view.places(search, mayWait ? ReadMode.FILL : ReadMode.CACHED);
+        PositionIterator places = view.places(search, mayWait ? ReadMode.FILL : ReadMode.CACHED);
         if (places == null) {
             throw new IndexNotBuiltException();
         }
-        return new PlaceCursor(places, range.start, range.end);
+        return new PositionCursor(places, range.start, range.end);
     }
 
     private static ReadMode mode(KeyRange range, boolean mayWait) {

@@ -102,7 +102,7 @@ final class StaleViewRows {
     private boolean hasLeftLongAgo(BaseRow stored, ViewMapping mapping) {
         RowView row = new RowView();
         byte[] entry = stored.entry;
-        DecidingCell marker = DecidingCell.of(entry, HiddenCells.FIRST + mapping.deciding(), row);
+        ViewKeyCell marker = ViewKeyCell.of(entry, HiddenCells.FIRST + mapping.deciding(), row);
         if (marker != null) {
             CellView cell = marker.cell();
             return (cell.isTombstone() || cell.expires()) && isPurgeable(cell.time());

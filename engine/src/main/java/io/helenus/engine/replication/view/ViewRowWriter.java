@@ -61,7 +61,7 @@ final class ViewRowWriter {
     /// @param entry null if there is none
     /// @param decider by which the row is there; null if it is there as long as the base row is
     /// @param isNeeded whether to write it if it says nothing beside that
-    void write(byte @Nullable [] entry, @Nullable DecidingCell decider, boolean isNeeded) {
+    void write(byte @Nullable [] entry, @Nullable ViewKeyCell decider, boolean isNeeded) {
         boolean isLive = false;
         long base = decider == null ? 0 : decider.cell().timestamp();
         if (entry != null) {
@@ -146,7 +146,7 @@ final class ViewRowWriter {
     /// @param is null if the row was deleted, or a range that it is in
     /// @param after entry of the base row, null if it has none any more
     void leave(
-            DecidingCell was, @Nullable DecidingCell is, byte @Nullable [] after, long nowSeconds) {
+            ViewKeyCell was, @Nullable ViewKeyCell is, byte @Nullable [] after, long nowSeconds) {
         if (is == null) {
             if (after != null) {
                 row.wrap(after, 0, after.length);

@@ -47,7 +47,7 @@ public final class ViewRows {
         key.atRow(stored);
         ViewKey place =
                 mapping.isDecided()
-                        ? place(DecidingCell.of(stored.entry, mapping.deciding(), row))
+                        ? place(ViewKeyCell.of(stored.entry, mapping.deciding(), row))
                         : mapping.key(key, null);
         if (place != null) {
             writer.at(place, out).elements(stored.elements, stored.deletion);
@@ -62,8 +62,8 @@ public final class ViewRows {
             key.atRow(
                     write.change().position,
                     after == null ? null : row.wrap(after, 0, after.length));
-            DecidingCell is = DecidingCell.of(after, mapping.deciding(), row);
-            DecidingCell written = DecidingCell.of(write.change().entry, mapping.deciding(), row);
+            ViewKeyCell is = ViewKeyCell.of(after, mapping.deciding(), row);
+            ViewKeyCell written = ViewKeyCell.of(write.change().entry, mapping.deciding(), row);
             leave(written, is, after, write.deletion(), nowSeconds, out);
         }
     }
@@ -86,9 +86,9 @@ public final class ViewRows {
             return null;
         }
         int decider = mapping.deciding();
-        DecidingCell was = DecidingCell.of(old.entry, decider, row);
-        DecidingCell is = DecidingCell.of(after, decider, row);
-        DecidingCell told = DecidingCell.of(change.entry, decider, row);
+        ViewKeyCell was = ViewKeyCell.of(old.entry, decider, row);
+        ViewKeyCell is = ViewKeyCell.of(after, decider, row);
+        ViewKeyCell told = ViewKeyCell.of(change.entry, decider, row);
         leave(was, is, after, all, nowSeconds, out);
         leave(told, is, after, all, nowSeconds, out);
         ViewKey place = place(is);
@@ -138,7 +138,7 @@ public final class ViewRows {
                         ? first(stored.nextElement, left == null ? null : left.row().nextElement)
                         : null;
         if (end == null) {
-            DecidingCell is = DecidingCell.of(write.after(), mapping.deciding(), row);
+            ViewKeyCell is = ViewKeyCell.of(write.after(), mapping.deciding(), row);
             writer.deleted(write.deletion()).write(write.after(), is, true);
         }
         writer.elements(before(end, stored), write.deletion());
@@ -177,8 +177,8 @@ public final class ViewRows {
     /// Tells a row of the view that the base row is not there, if it would be by this cell. So it is told, too, of cells
     /// that come too late: other replicas may have seen them in time.
     private void leave(
-            @Nullable DecidingCell was,
-            @Nullable DecidingCell is,
+            @Nullable ViewKeyCell was,
+            @Nullable ViewKeyCell is,
             byte @Nullable [] after,
             Deletion deletion,
             long nowSeconds,
@@ -193,7 +193,7 @@ public final class ViewRows {
         }
     }
 
-    private @Nullable ViewKey place(@Nullable DecidingCell decider) {
+    private @Nullable ViewKey place(@Nullable ViewKeyCell decider) {
         return decider == null || decider.value() == null
                 ? null
                 : mapping.key(key, decider.value());

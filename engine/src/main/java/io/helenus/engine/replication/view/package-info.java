@@ -12,7 +12,7 @@
 /// | `PartitionChange`, `RowChange` | a base write, by partition and by row |
 /// | `BaseRows`, `BaseRow`, `BaseKey` | read and hold stored base rows, tombstones included |
 /// | `ViewRows`, `ViewRowWriter`, `ViewWrites` | derive, encode and collect the updates |
-/// | `DecidingCell` | the base cell whose value is part of a view's key |
+/// | `ViewKeyCell` | the base cell whose value is part of a view's key |
 /// | `StaleViewRows` | finds obsolete cells in a view row that becomes live again |
 /// | `ViewUpdateSize` | estimates the size of the updates without reading |
 ///

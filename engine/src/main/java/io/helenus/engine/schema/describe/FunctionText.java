@@ -28,7 +28,7 @@ final class FunctionText {
         return functions.stream()
                 .sorted(Comparator.comparing(FunctionSchema::name, SchemaNames.LISTING_ORDER))
                 .map(each ->
-                        DescribeAnswer.line(
+                        DescribeResult.line(
                                 each.keyspace(),
                                 "function",
                                 signature(each.name(), each.argumentTypes()),
@@ -44,7 +44,7 @@ final class FunctionText {
         return aggregates.stream()
                 .sorted(Comparator.comparing(AggregateSchema::name, SchemaNames.LISTING_ORDER))
                 .map(each ->
-                        DescribeAnswer.line(
+                        DescribeResult.line(
                                 each.keyspace(),
                                 "aggregate",
                                 signature(each.name(), each.argumentTypes()),

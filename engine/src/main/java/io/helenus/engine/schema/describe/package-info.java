@@ -1,4 +1,4 @@
-/// Formats schemas as CQL, the inverse of `ddl`. [io.helenus.engine.schema.describe.DescribeAnswer] produces the
+/// Formats schemas as CQL, the inverse of `ddl`. [io.helenus.engine.schema.describe.DescribeResult] produces the
 /// results of DESCRIBE, identical to Cassandra 5.0's including whitespace.
 /// [io.helenus.engine.schema.describe.SnapshotText] produces the `schema.cql` of a snapshot, which also restores
 /// the table id and the column ids.

@@ -128,7 +128,7 @@ public final class NodeViews {
                         NodeViews::client),
                 new View<>(
                         SETTINGS,
-                        () -> ShownSettings.of(source.settings()),
+                        () -> SettingRows.of(source.settings()),
                         Map.Entry.comparingByKey(SchemaProjection::byToken),
                         NodeViews::setting),
                 new View<>(

@@ -61,7 +61,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private static final int PARKED_AT_A_TIME = 8;
 
     private final LoopState loop;
-    private final Shared shared;
+    private final ServerContext shared;
     private final Inbound inbound;
     private final Handshake handshake;
     private final AtomicLong requests = new AtomicLong(); // set by the loop alone
@@ -82,16 +82,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// Bytes of results that other threads made and the loop has not seen yet.
     private final AtomicLong undelivered = new AtomicLong();
 
-    private final List<Deferred> parked = new ArrayList<>(0);
+    private final List<DeferredRequest> parked = new ArrayList<>(0);
 
     /// Requests whose turn came while the client was not reading.
     private final List<QueuedRequest> held = new ArrayList<>(0);
 
     private volatile boolean shedsLoad;
-    private final Patience answersTaken;
-    private final Patience firstMessage;
-    private final Patience loginEnds;
-    private final Patience requestsMade;
+    private final StallDetector answersTaken;
+    private final StallDetector firstMessage;
+    private final StallDetector loginEnds;
+    private final StallDetector requestsMade;
     private boolean unflushed;
     private boolean closing;
     private boolean admitted;
@@ -104,21 +104,21 @@ final class Connection extends ChannelInboundHandlerAdapter {
         handshake = new Handshake(this, loop);
         long stalled = shared.options.stalledMillisMax();
         answersTaken =
-                new Patience(
+                new StallDetector(
                         loop.eventLoop,
                         stalled,
                         () -> outbound().takenBytes(),
                         () -> !closing && (pauses & UNWRITABLE) != 0,
                         () -> cutOff("it does not read its responses"));
         firstMessage =
-                new Patience(
+                new StallDetector(
                         loop.eventLoop,
                         stalled,
                         requests::getPlain,
                         () -> !closing && requests.getPlain() == 0,
                         () -> cutOff("it says nothing"));
         loginEnds =
-                new Patience(
+                new StallDetector(
                         loop.eventLoop,
                         stalled,
                         () -> 0,
@@ -127,7 +127,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
                                 cutOff(
                                         "it has not logged in within native_transport_stalled_timeout"));
         requestsMade =
-                new Patience(
+                new StallDetector(
                         loop.eventLoop,
                         shared.options.idleMillisMax(),
                         requests::getPlain,
@@ -229,7 +229,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         loop.subscribers.remove(this);
         inbound.release();
         outbound().release();
-        parked.forEach(Deferred::drop);
+        parked.forEach(DeferredRequest::drop);
         parked.clear();
         held.forEach(QueuedRequest::drop);
         held.clear();
@@ -416,7 +416,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         return channel.isActive() && channel.bytesBeforeWritable() > unreadMax;
     }
 
-    void started(Deferred ticket) {
+    void started(DeferredRequest ticket) {
         loop.open.add(ticket);
         started(ticket.bytes());
     }
@@ -430,7 +430,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    void finished(Deferred ticket) {
+    void finished(DeferredRequest ticket) {
         loop.open.remove(ticket);
         finished(ticket.bytes());
     }
@@ -456,7 +456,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /// The client was found not to read before this request ran: it runs when the client does.
-    void park(Deferred ticket) {
+    void park(DeferredRequest ticket) {
         if (!isOpen()) {
             ticket.drop();
         } else if (takesResults()) {
@@ -482,8 +482,8 @@ final class Connection extends ChannelInboundHandlerAdapter {
         if (parked.isEmpty() || !takesResults()) {
             return;
         }
-        List<Deferred> first = parked.subList(0, Math.min(parked.size(), PARKED_AT_A_TIME));
-        List<Deferred> again = List.copyOf(first);
+        List<DeferredRequest> first = parked.subList(0, Math.min(parked.size(), PARKED_AT_A_TIME));
+        List<DeferredRequest> again = List.copyOf(first);
         first.clear();
         again.forEach(loop::submit);
     }
@@ -516,7 +516,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /// While others wait for the room that its request takes.
-    void cutOffIfAwaited(Patience patience) {
+    void cutOffIfAwaited(StallDetector patience) {
         if (shared.requests.isAwaited()) {
             cutOff(
                     "it does not send the rest of its request, and other clients are waiting for request memory");

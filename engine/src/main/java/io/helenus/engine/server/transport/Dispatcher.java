@@ -376,14 +376,14 @@ final class Dispatcher {
     /// Runs a request again, or for the first time, where it may wait, on bytes of its own. If other nodes were asked
     /// for what it needs it runs here again, after their answers.
     private void again(
-            Connection client, Request request, Supplier<String> task, Deferred.Work work) {
+            Connection client, Request request, Supplier<String> task, DeferredRequest.Work work) {
         Request detached = request.detach();
         byte[] id = request.resultMetadataId;
         detached.resultMetadataId = id == null ? null : id.clone();
         if (detached.asked != null) {
             loop.spare().holds(detached.asked.heldBytes());
         }
-        Deferred ticket = track(client);
+        DeferredRequest ticket = track(client);
         ticket.work(detached, work);
         long now = loop.shared.nanoTime.getAsLong();
         ticket.describe(task, now);
@@ -399,14 +399,14 @@ final class Dispatcher {
 
     private void later(Connection client, Supplier<String> task) {
         loop.spare().holds(loop.account.bytes());
-        Deferred ticket = track(client);
+        DeferredRequest ticket = track(client);
         long now = loop.shared.nanoTime.getAsLong();
         ticket.describe(task, now);
         ticket.begins(now);
     }
 
-    private Deferred track(Connection client) {
-        Deferred ticket = loop.spare();
+    private DeferredRequest track(Connection client) {
+        DeferredRequest ticket = loop.spare();
         loop.takeSpare();
         loop.counters.deferred();
         client.started(ticket);

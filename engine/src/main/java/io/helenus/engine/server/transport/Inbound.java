@@ -59,7 +59,7 @@ final class Inbound {
     private int prefetchPause;
     private int prefetchPauseLeft;
     private long receivedBytes;
-    private @Nullable Patience restArrives;
+    private @Nullable StallDetector restArrives;
 
     Inbound(Connection client, LoopState loop) {
         this.client = client;
@@ -388,10 +388,10 @@ final class Inbound {
         if (expectedBytes == 0) {
             return;
         }
-        Patience patience = restArrives;
+        StallDetector patience = restArrives;
         if (patience == null) {
             patience =
-                    new Patience(
+                    new StallDetector(
                             loop.eventLoop,
                             Math.min(REST_MILLIS_MAX, loop.shared.options.stalledMillisMax()),
                             () -> receivedBytes,
@@ -403,7 +403,7 @@ final class Inbound {
     }
 
     private void restIsLate() {
-        Patience patience = restArrives;
+        StallDetector patience = restArrives;
         if (patience != null) {
             client.cutOffIfAwaited(patience);
         }
@@ -474,7 +474,7 @@ final class Inbound {
         stash = released(stash);
         large = released(large);
         expectedBytes = 0;
-        Patience patience = restArrives;
+        StallDetector patience = restArrives;
         if (patience != null) {
             patience.stop();
         }

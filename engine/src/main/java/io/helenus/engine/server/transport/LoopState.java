@@ -28,7 +28,7 @@ final class LoopState {
     private static final int KEPT_VALUES_MAX = 256;
     private static final long RETRY_MILLIS = 1;
 
-    final Shared shared;
+    final ServerContext shared;
     final EventLoop eventLoop;
 
     /// The position of the event loop in its group.
@@ -57,10 +57,10 @@ final class LoopState {
     private byte[] unpacked = new byte[0];
     private final List<BoundValues> batchValues = new ArrayList<>();
     private @Nullable Lookahead lookahead;
-    private Deferred spare = new Deferred(this);
+    private DeferredRequest spare = new DeferredRequest(this);
 
     /// Requests that the reader pool had no room for, in order.
-    private final Queue<Deferred> waiting = new ArrayDeque<>();
+    private final Queue<DeferredRequest> waiting = new ArrayDeque<>();
 
     final OpenRequests open = new OpenRequests();
 
@@ -82,7 +82,7 @@ final class LoopState {
     /// Set while messages are taken from a buffer: nothing else may use the scratch space.
     boolean busy;
 
-    LoopState(Shared shared, EventLoop eventLoop, int index) {
+    LoopState(ServerContext shared, EventLoop eventLoop, int index) {
         this.index = index;
         this.shared = shared;
         this.eventLoop = eventLoop;
@@ -163,12 +163,12 @@ final class LoopState {
     }
 
     /// The completion for the request that runs now; used up only if the answer comes later.
-    Deferred spare() {
+    DeferredRequest spare() {
         return spare;
     }
 
     void takeSpare() {
-        spare = new Deferred(this);
+        spare = new DeferredRequest(this);
     }
 
     List<RunningRequest> running() {
@@ -176,7 +176,7 @@ final class LoopState {
     }
 
     /// Runs a request where it may wait. With no room there, its connection waits with it.
-    void submit(Deferred deferred) {
+    void submit(DeferredRequest deferred) {
         if (waiting.isEmpty() && tryExecute(deferred)) {
             return;
         }
@@ -189,7 +189,7 @@ final class LoopState {
         scheduleRetry();
     }
 
-    private boolean tryExecute(Deferred deferred) {
+    private boolean tryExecute(DeferredRequest deferred) {
         try {
             shared.readers.execute(deferred);
             return true;
@@ -201,7 +201,7 @@ final class LoopState {
     /// Called when something was answered, and from a timer: other loops share the pool.
     void retryWaiting() {
         while (!waiting.isEmpty()) {
-            Deferred next = waiting.element();
+            DeferredRequest next = waiting.element();
             if (next.connection().isOpen() && !tryExecute(next)) {
                 scheduleRetry();
                 return;

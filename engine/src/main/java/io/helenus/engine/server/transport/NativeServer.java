@@ -41,7 +41,7 @@ public final class NativeServer implements AutoCloseable {
     private static final long CLOSE_DRAIN_MILLIS = 2_000;
     private static final long LOOP_END_MILLIS = 5_000;
 
-    private final Shared shared;
+    private final ServerContext shared;
     private final ThreadFactory threads;
     private volatile List<LoopState> loops = List.of();
     private volatile @Nullable Channel listener;
@@ -58,7 +58,7 @@ public final class NativeServer implements AutoCloseable {
             RequestHandler handler,
             LongSupplier nanoTime,
             Authenticator authenticator) {
-        shared = new Shared(options, handler, readers, nanoTime, authenticator);
+        shared = new ServerContext(options, handler, readers, nanoTime, authenticator);
         this.threads = threads;
         transport = options.transport();
     }

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
 /// The deferred requests of one event loop, as an intrusive doubly linked list, which allocates nothing. Confined to
 /// that loop.
 final class OpenRequests {
-    private @Nullable Deferred first;
+    private @Nullable DeferredRequest first;
 
-    void add(Deferred request) {
-        Deferred next = first;
+    void add(DeferredRequest request) {
+        DeferredRequest next = first;
         request.next = next;
         if (next != null) {
             next.previous = request;
@@ -18,9 +18,9 @@ final class OpenRequests {
         first = request;
     }
 
-    void remove(Deferred request) {
-        Deferred previous = request.previous;
-        Deferred next = request.next;
+    void remove(DeferredRequest request) {
+        DeferredRequest previous = request.previous;
+        DeferredRequest next = request.next;
         if (previous != null) {
             previous.next = next;
         } else if (first == request) {
@@ -36,7 +36,7 @@ final class OpenRequests {
     /// Those of clients that are still there; the newest first.
     List<RunningRequest> list(long nowNanos) {
         List<RunningRequest> all = new ArrayList<>();
-        for (Deferred request = first; request != null; request = request.next) {
+        for (DeferredRequest request = first; request != null; request = request.next) {
             RunningRequest running = request.running(nowNanos);
             if (running != null) {
                 all.add(running);

@@ -29,10 +29,10 @@ final class ResultMemory {
 
     private final long bytesMax;
     private final AtomicLong bytes = new AtomicLong();
-    private final Queue<Deferred> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<DeferredRequest> waiting = new ConcurrentLinkedQueue<>();
 
     /// Those that know how much they need; in order.
-    private final Queue<Deferred> growing = new ConcurrentLinkedQueue<>();
+    private final Queue<DeferredRequest> growing = new ConcurrentLinkedQueue<>();
 
     ResultMemory(long bytesMax) {
         this.bytesMax = bytesMax;
@@ -90,31 +90,31 @@ final class ResultMemory {
     }
 
     /// Has a request run again when there is room.
-    void await(Deferred request) {
+    void await(DeferredRequest request) {
         waiting.add(request);
         letGoOn(); // room may have come before it stood in the queue
     }
 
     /// Has a request run again when there is as much as it needs.
-    void awaitNeeded(Deferred request) {
+    void awaitNeeded(DeferredRequest request) {
         growing.add(request);
         letGoOn();
     }
 
     /// @return false if it has been let go on
-    boolean giveUp(Deferred request) {
+    boolean giveUp(DeferredRequest request) {
         return growing.remove(request);
     }
 
     private void letGoOn() {
         while (hasRoom()) {
-            Deferred next = waiting.poll();
+            DeferredRequest next = waiting.poll();
             if (next == null) {
                 break;
             }
             next.again();
         }
-        Deferred first = growing.peek();
+        DeferredRequest first = growing.peek();
         while (first != null && first.takeNeeded()) {
             if (growing.remove(first)) {
                 first.againWithNeeded();

@@ -2,7 +2,7 @@ package io.helenus.engine.storage.encryption;
 
 import io.helenus.commitlog.CommitLogReplay;
 import io.helenus.commitlog.files.LogFiles;
-import io.helenus.engine.storage.TableRemains;
+import io.helenus.engine.storage.OrphanFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.snapshot.SnapshotFiles;
 import io.helenus.sstable.file.BlockFile;
@@ -118,7 +118,7 @@ public final class KeyUsage {
             } else if (depth == TABLE_CONTENT_DEPTH) {
                 boolean isSnapshot =
                         path.endsWith(SnapshotFiles.DIRECTORY)
-                                || path.endsWith(TableRemains.BACKUPS);
+                                || path.endsWith(OrphanFiles.BACKUPS);
                 addTables(path, depth + 1, isSnapshot ? Area.SNAPSHOTS : Area.OTHER);
             } else if (depth < DEPTH_MAX && !path.endsWith("lost+found")) { // a mount point's
                 addTables(path, depth + 1, area);

@@ -4,8 +4,8 @@ import io.helenus.engine.storage.index.format.FilePostings;
 import io.helenus.engine.storage.index.format.GraphFile;
 import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.index.vector.Candidates;
+import io.helenus.engine.storage.index.vector.QueryVector;
 import io.helenus.engine.storage.index.vector.VectorSet;
-import io.helenus.engine.storage.index.vector.WantedVector;
 import io.helenus.sstable.file.ReadBuffer;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.file.SSTableReader;
@@ -153,7 +153,7 @@ public final class LoadedVectors {
     ///
     /// @return false if the part was closed, as it is made anew: not all were looked at
     boolean search(
-            WantedVector wanted, byte[] start, byte[] end, ReadBuffer buffer, Candidates out) {
+            QueryVector wanted, byte[] start, byte[] end, ReadBuffer buffer, Candidates out) {
         List<VectorSet> inMemory;
         byte[] rest;
         synchronized (this) {
@@ -168,7 +168,7 @@ public final class LoadedVectors {
     }
 
     private boolean searchFile(
-            WantedVector wanted, byte[] start, byte[] end, ReadBuffer buffer, Candidates out) {
+            QueryVector wanted, byte[] start, byte[] end, ReadBuffer buffer, Candidates out) {
         FilePostings postings =
                 open(part, buffer, Arrays.compareUnsigned(start, FIRST) < 0 ? FIRST : start);
         if (postings == null) {

@@ -10,12 +10,12 @@ import io.helenus.engine.storage.flush.CountedMemtable;
 import io.helenus.engine.storage.index.format.IndexSearch;
 import io.helenus.engine.storage.index.format.IndexedEntry;
 import io.helenus.engine.storage.index.format.IndexedTerms;
-import io.helenus.engine.storage.index.format.PlaceCursor;
+import io.helenus.engine.storage.index.format.PositionCursor;
 import io.helenus.engine.storage.index.format.PostingCollector;
 import io.helenus.engine.storage.index.format.Postings;
 import io.helenus.engine.storage.index.format.VectorIndex;
 import io.helenus.engine.storage.index.vector.Candidates;
-import io.helenus.engine.storage.index.vector.WantedVector;
+import io.helenus.engine.storage.index.vector.QueryVector;
 import io.helenus.engine.storage.memtable.Memtable;
 import io.helenus.engine.storage.memtable.MemtableCursor;
 import io.helenus.engine.storage.memtable.PostingVisit;
@@ -53,7 +53,7 @@ public final class NearestRows {
     private final IndexedTerms index;
     private final byte[] start;
     private final byte[] end;
-    private final WantedVector wanted;
+    private final QueryVector wanted;
     private final float[] vector;
     private final RowResult row = new RowResult();
     private final RowView rowView = new RowView();
@@ -80,10 +80,12 @@ public final class NearestRows {
         this.search = search;
         // A partition comes before what it consists of.
         this.start =
-                vectors.isStatic() ? Arrays.copyOf(start, PlaceCursor.prefixLength(start)) : start;
+                vectors.isStatic()
+                        ? Arrays.copyOf(start, PositionCursor.prefixLength(start))
+                        : start;
         this.end = end;
         byte[] bytes = search.from();
-        wanted = WantedVector.of(bytes, vectors.code());
+        wanted = QueryVector.of(bytes, vectors.code());
         vector = new float[bytes.length / Float.BYTES];
         for (int i = 0; i < vector.length; i++) {
             vector[i] = Float.intBitsToFloat(ByteWriter.getInt(bytes, i * Float.BYTES));

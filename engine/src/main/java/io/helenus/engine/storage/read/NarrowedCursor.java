@@ -1,8 +1,8 @@
 package io.helenus.engine.storage.read;
 
 import io.helenus.engine.storage.ReadView;
-import io.helenus.engine.storage.index.format.PlaceCursor;
-import io.helenus.engine.storage.index.format.Places;
+import io.helenus.engine.storage.index.format.PositionCursor;
+import io.helenus.engine.storage.index.format.PositionIterator;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// static row before its first row. Closes the position iterator.
 public final class NarrowedCursor implements RowCursor {
     private final ReadView view;
-    private final Places places;
+    private final PositionIterator places;
     private final boolean withStatics;
     private final ReadMode mode;
     private final ByteWriter start = new ByteWriter(64);
@@ -32,7 +32,7 @@ public final class NarrowedCursor implements RowCursor {
     /// @param end after it
     public NarrowedCursor(
             ReadView view,
-            Places places,
+            PositionIterator places,
             byte[] start,
             byte[] end,
             boolean withStatics,
@@ -44,7 +44,7 @@ public final class NarrowedCursor implements RowCursor {
         this.start.writeBytes(start);
         this.end = end;
         // A partition in which the range begins comes before it.
-        places.skipTo(start, 0, PlaceCursor.prefixLength(start));
+        places.skipTo(start, 0, PositionCursor.prefixLength(start));
     }
 
     @Override

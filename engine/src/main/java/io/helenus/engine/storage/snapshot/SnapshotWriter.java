@@ -1,7 +1,7 @@
 package io.helenus.engine.storage.snapshot;
 
+import io.helenus.engine.storage.OrphanFiles;
 import io.helenus.engine.storage.SSTable;
-import io.helenus.engine.storage.TableRemains;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.engine.storage.manifest.ManifestFile;
@@ -57,7 +57,7 @@ public final class SnapshotWriter {
         if (!table.engine().isBackingUp() || !table.settings().backup().incremental()) {
             return;
         }
-        Path to = table.directory().resolve(TableRemains.BACKUPS);
+        Path to = table.directory().resolve(OrphanFiles.BACKUPS);
         try {
             files.createDirectories(to);
             files.link(fresh.path(), to.resolve(fresh.file().fileName()));

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public final class NodeMetrics {
     private final Supplier<Stream<TableMetrics>> tables;
     private final LongSupplier nanoTime;
-    private final Map<Measure, Recent> recents = new EnumMap<>(Measure.class); // guarded by itself
+    private final Map<Measure, DecayingHistogram> recents =
+            new EnumMap<>(Measure.class); // guarded by itself
     private final TopPartitions topPartitions;
     private final SlowQueries slowQueries;
     private final MetricRegistry registry = new MetricRegistry();
@@ -48,7 +49,8 @@ public final class NodeMetrics {
 
     void add(Measure measure, int[] added, long nowNanos) {
         synchronized (recents) {
-            recents.computeIfAbsent(measure, _ -> new Recent(nowNanos)).add(added, nowNanos);
+            recents.computeIfAbsent(measure, _ -> new DecayingHistogram(nowNanos))
+                    .add(added, nowNanos);
         }
     }
 
@@ -56,7 +58,7 @@ public final class NodeMetrics {
     public Distribution distribution(Measure measure) {
         tick();
         synchronized (recents) {
-            Recent recent = recents.get(measure);
+            DecayingHistogram recent = recents.get(measure);
             return recent == null ? Distribution.NONE : recent.distribution(nanoTime.getAsLong());
         }
     }

@@ -16,7 +16,7 @@ public final class TableMetrics {
 
     // Guarded by this.
     private boolean tellsReads; // somebody asks for them again and again
-    private final @Nullable Recent[] recents = new Recent[Measure.COUNT];
+    private final @Nullable DecayingHistogram[] recents = new DecayingHistogram[Measure.COUNT];
     private final int[] @Nullable [] seen = new int[Measure.COUNT][];
 
     /// The client requests that this node coordinates.
@@ -52,9 +52,9 @@ public final class TableMetrics {
         int[] counts = new int[Buckets.COUNT];
         for (Measure measure : Measure.values()) {
             if (sum(measure, counts) && takeNew(measure, counts)) {
-                Recent recent = recents[measure.ordinal()];
+                DecayingHistogram recent = recents[measure.ordinal()];
                 if (recent == null) {
-                    recent = new Recent(nowNanos);
+                    recent = new DecayingHistogram(nowNanos);
                     recents[measure.ordinal()] = recent;
                 }
                 recent.add(counts, nowNanos);
@@ -107,7 +107,7 @@ public final class TableMetrics {
 
     /// As of the last merge.
     synchronized Distribution distribution(Measure measure, long nowNanos) {
-        Recent recent = recents[measure.ordinal()];
+        DecayingHistogram recent = recents[measure.ordinal()];
         return recent == null ? Distribution.NONE : recent.distribution(nowNanos);
     }
 }

@@ -9,7 +9,7 @@
 /// | [Counts]        | histograms that one event loop updates without synchronization                       |
 /// | [RequestCounts] | per table: client requests, latencies and errors by [Operation] and consistency level |
 /// | [Buckets]       | the log-scale buckets of all histograms, the same as Cassandra's                     |
-/// | [Recent]        | a decaying histogram: a sample weighs a third after a minute, and nothing after five |
+/// | [DecayingHistogram]        | a decaying histogram: a sample weighs a third after a minute, and nothing after five |
 /// | [NodeMetrics]   | the metrics of all tables                                                            |
 /// | [SlowQueries]   | the slow query log                                                                   |
 /// | [LineBudget]    | limits a frequent log message to a number of lines per minute                        |

@@ -42,8 +42,8 @@ final class AgreementCodecPropertyTest {
                         new LogEntry(epoch, id, proposer, ByteBuffer.wrap(bytes)));
     }
 
-    private static Arbitrary<Vote> votes() {
-        return Combinators.combine(ballots(), entries()).as(Vote::new);
+    private static Arbitrary<AcceptedProposal> votes() {
+        return Combinators.combine(ballots(), entries()).as(AcceptedProposal::new);
     }
 
     @Provide
@@ -166,7 +166,7 @@ final class AgreementCodecPropertyTest {
                         new AgreementMessage.Promise(
                                 6,
                                 new Ballot(7, new UUID(8, 9), 10),
-                                new Vote(
+                                new AcceptedProposal(
                                         new Ballot(0, new UUID(11, 12), 13),
                                         new LogEntry(
                                                 6,

@@ -228,7 +228,7 @@ final class AgreementTest {
         Driver two = Driver.of(2, state);
         two.took(two.agreement.propose(PROPOSAL, ddl(CREATE), 0)).forced();
         AgreementMessage.Prepare asked = two.sent(AgreementMessage.Prepare.class).getFirst();
-        Vote vote = new Vote(new Ballot(0, host(1), 3), begun);
+        AcceptedProposal vote = new AcceptedProposal(new Ballot(0, host(1), 3), begun);
         two.heard(3, 7, new AgreementMessage.Promise(8, asked.ballot(), vote));
         assertThat(two.sent(AgreementMessage.Accept.class))
                 .allSatisfy(accept -> assertThat(accept.entry()).isEqualTo(begun));

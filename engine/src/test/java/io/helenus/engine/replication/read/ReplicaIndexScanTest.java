@@ -10,8 +10,8 @@ import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.replica.protocol.ReadResponseWriter;
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.storage.index.format.PlaceCursor;
-import io.helenus.engine.storage.index.format.PlaceList;
+import io.helenus.engine.storage.index.format.PositionCursor;
+import io.helenus.engine.storage.index.format.PositionList;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
@@ -89,8 +89,8 @@ class ReplicaIndexScanTest {
                         Set<Integer> rows =
                                 named.get(requireNonNull(range.search).index()).get(replica);
                         List<byte[]> places = rows.stream().map(ReplicaIndexScanTest::key).toList();
-                        return new PlaceCursor(
-                                new PlaceList(List.copyOf(places)), range.start, range.end);
+                        return new PositionCursor(
+                                new PositionList(List.copyOf(places)), range.start, range.end);
                     },
                     placesMax);
         }
@@ -102,8 +102,8 @@ class ReplicaIndexScanTest {
             return result(
                     ranges,
                     (_, range) ->
-                            new PlaceCursor(
-                                    new PlaceList(haveRows ? List.of(range.start) : List.of()),
+                            new PositionCursor(
+                                    new PositionList(haveRows ? List.of(range.start) : List.of()),
                                     range.start,
                                     range.end),
                     2);

@@ -15,7 +15,7 @@ import io.helenus.engine.schema.SchemaChange;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TestValues;
-import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.schema.system.VirtualTables;
@@ -118,13 +118,13 @@ public final class DdlSession {
     }
 
     private List<String> describe(Describe describe) {
-        DescribeAnswer.Cluster cluster =
-                new DescribeAnswer.Cluster(
+        DescribeResult.Cluster cluster =
+                new DescribeResult.Cluster(
                         "peer",
                         "Murmur3Partitioner",
                         "DynamicEndpointSnitch",
                         _ -> Map.of("5", List.of("/127.0.0.8:7000")));
-        DescribeAnswer answer = DescribeAnswer.of(describe, schema, keyspace, cluster);
+        DescribeResult answer = DescribeResult.of(describe, schema, keyspace, cluster);
         List<String> lines = new ArrayList<>();
         for (byte[][] row : answer.rows()) {
             List<String> values = new ArrayList<>();

@@ -100,7 +100,7 @@ final class NodeMetricsTest {
         counts.add(Measure.LOCAL_READ, 3);
         assertThat(counts.addTo(almostFull, Measure.LOCAL_READ)).isTrue();
         assertThat(almostFull[3]).isEqualTo(1);
-        Recent recent = new Recent(0);
+        DecayingHistogram recent = new DecayingHistogram(0);
         almostFull[3] = -2; // 2^32 - 2 of them
         recent.add(almostFull, 0);
         assertThat(recent.distribution(0).count()).isEqualTo((1L << 32) - 2);

@@ -43,7 +43,7 @@ import io.helenus.engine.replication.hints.HintsOptions;
 import io.helenus.engine.replication.replica.HintSink;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.sync.RepairTopology;
-import io.helenus.engine.schema.describe.DescribeAnswer;
+import io.helenus.engine.schema.describe.DescribeResult;
 import io.helenus.engine.server.schema.TableTruncation;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.metadatalog.IssuedTimestamps;
@@ -317,7 +317,7 @@ public final class NodeProcess {
                 },
                 coordinator,
                 ClientPort.NOT_SAVED,
-                new DescribeAnswer.Cluster("simulated", "", "", _ -> Map.of()),
+                new DescribeResult.Cluster("simulated", "", "", _ -> Map.of()),
                 new TimeUuids(this::wallMicros, random),
                 this::wallMicros,
                 PREPARED_MAX,

@@ -1,11 +1,11 @@
 package io.helenus.engine.cluster.messaging.connection;
 
-import io.helenus.engine.cluster.messaging.AnswerPath;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
 import io.helenus.engine.cluster.messaging.MessageTransport.Receiver;
 import io.helenus.engine.cluster.messaging.MessagingFormatException;
+import io.helenus.engine.cluster.messaging.ResponsePath;
 import io.helenus.engine.cluster.messaging.Route;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.gossip.Endpoint;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// Reads frames from a connection, delivers their messages, and sends responses back on it. It stops reading while too
 /// many bytes are unhandled or the peer does not read its responses. Runs on the connection's event loop unless a
 /// method says otherwise.
-final class InboundConnection extends ByteToMessageDecoder implements AnswerPath {
+final class InboundConnection extends ByteToMessageDecoder implements ResponsePath {
     private static final Logger LOG = LoggerFactory.getLogger(InboundConnection.class);
 
     private final TransportShared shared;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// | unneeded     | varint n, n | if projected: bit `i & 7` of byte `i >> 3` is set for column id i |
 /// | ranges       | …           | to the end, as follows                                           |
 /// | direction    | u8          | 0 ascending, 1 descending; 2 for places that an index names, see |
-/// |              |             | [io.helenus.engine.storage.index.format.PlaceCursor]; 3 ascending from within a  |
+/// |              |             | [io.helenus.engine.storage.index.format.PositionCursor]; 3 ascending from within a  |
 /// |              |             | row                                                              |
 /// | start        | varint n, n | first key                                                        |
 /// | end          | varint n, n | the key after the last                                           |

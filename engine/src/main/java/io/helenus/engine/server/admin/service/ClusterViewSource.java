@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// and this node's own state. Caches nothing. Any thread.
 public final class ClusterViewSource {
     private final Supplier<ClusterState> state;
-    private final PeerFacts facts;
+    private final PeerGossipStates facts;
     private final ToLongFunction<Endpoint> epochOf;
     private final Supplier<NodeInfo> local;
     private final BooleanSupplier servesClients;
@@ -45,7 +45,7 @@ public final class ClusterViewSource {
     /// @param partitioner class name
     public ClusterViewSource(
             Supplier<ClusterState> state,
-            PeerFacts facts,
+            PeerGossipStates facts,
             ToLongFunction<Endpoint> epochOf,
             Supplier<NodeInfo> local,
             BooleanSupplier servesClients,
@@ -78,7 +78,7 @@ public final class ClusterViewSource {
     }
 
     private NodeInfo peer(ClusterState now, ClusterNode node, NodeInfo self) {
-        PeerFacts.Facts said = facts.of(node.endpoint());
+        PeerGossipStates.Facts said = facts.of(node.endpoint());
         InetAddress address = node.endpoint().address();
         int port = node.endpoint().port();
         return new NodeInfo(
@@ -99,7 +99,8 @@ public final class ClusterViewSource {
     /// Gossip may be seconds late, and clients that wait for schema agreement would wait as long. So a node that
     /// has reached this node's epoch counts as having its schema, but only until gossip has that epoch too:
     /// after a fork, equal epochs have different schemas.
-    private @Nullable UUID schemaVersion(ClusterState now, ClusterNode node, PeerFacts.Facts said) {
+    private @Nullable UUID schemaVersion(
+            ClusterState now, ClusterNode node, PeerGossipStates.Facts said) {
         boolean gossipIsCurrent =
                 Long.toString(now.epoch()).equals(said.get(StateKey.METADATA_EPOCH));
         return !gossipIsCurrent && epochOf.applyAsLong(node.endpoint()) == now.epoch()
@@ -108,7 +109,7 @@ public final class ClusterViewSource {
     }
 
     /// Drivers need one; of a node that has said nothing yet it is taken to be this one's.
-    private static String release(PeerFacts.Facts said, NodeInfo self) {
+    private static String release(PeerGossipStates.Facts said, NodeInfo self) {
         String release = said.get(StateKey.RELEASE_VERSION);
         return release == null ? self.releaseVersion() : release;
     }
@@ -139,7 +140,7 @@ public final class ClusterViewSource {
     }
 
     private ClusterView.Seen other(ClusterState now, ClusterNode node, NodeInfo self) {
-        PeerFacts.Facts said = facts.of(node.endpoint());
+        PeerGossipStates.Facts said = facts.of(node.endpoint());
         return new ClusterView.Seen(
                 node,
                 said.up(),

@@ -28,7 +28,7 @@ public final class ViewBuildStatus {
     private final ViewBuilds builds;
     private final UUID hostId;
     private final Supplier<ClusterView> cluster;
-    private final PeerFacts facts;
+    private final PeerGossipStates facts;
     private final ToLongFunction<ClusterView.Seen> epochOf;
 
     /// @param epochOf up to which another node has applied the metadata log, as far as is known
@@ -36,7 +36,7 @@ public final class ViewBuildStatus {
             ViewBuilds builds,
             UUID hostId,
             Supplier<ClusterView> cluster,
-            PeerFacts facts,
+            PeerGossipStates facts,
             ToLongFunction<ClusterView.Seen> epochOf) {
         this.builds = builds;
         this.hostId = hostId;

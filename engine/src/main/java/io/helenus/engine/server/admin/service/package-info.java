@@ -6,7 +6,7 @@
 /// |---|---|
 /// | `AdminService` | status, drain, decommission, node removal, repair, enabling and disabling the native protocol |
 /// | `ClusterViewSource` | joins cluster metadata and gossip for `status` and `system.peers` |
-/// | `PeerFacts` | a thread-safe copy of each peer's gossip state |
+/// | `PeerGossipStates` | a thread-safe copy of each peer's gossip state |
 /// | `ViewBuildStatus` | starts materialized view builds and reports their status on all nodes |
 /// | `ViewCheckService` | compares views with their base tables |
 /// | `ClientPort`, `Internode` | the native protocol port, and gossip and messaging; implemented in `node` |

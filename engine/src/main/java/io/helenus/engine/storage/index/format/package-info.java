@@ -11,7 +11,7 @@
 /// | `ColumnIndex`   | an index as CQL defines it; uses the column type to produce terms and searches |
 /// | `IndexedTerms`  | storage's view of an index: the terms of an entry, as bytes                    |
 /// | `Postings`      | an iterator over the postings of one part                                      |
-/// | `Places`        | an iterator over row positions, in the table's key order                       |
+/// | `PositionIterator`        | an iterator over row positions, in the table's key order                       |
 /// | `SasiTerms`     | the terms of SASI indexes: tokens and their substrings                         |
 /// | `PostingSorter` | sorts the postings of an SSTable, on disk if there are many                    |
 /// | `VectorIndex`   | storage's view of a vector index                                               |

@@ -83,7 +83,7 @@ public final class GraphBuild implements AutoCloseable {
         starts[count] = end;
         VectorGraph made =
                 new VectorGraph(view.entryNode().node, starts, Arrays.copyOf(links, end));
-        return new LostVectors(set, made).find();
+        return new UnreachableVectors(set, made).find();
     }
 
     @Override
@@ -92,7 +92,7 @@ public final class GraphBuild implements AutoCloseable {
     }
 
     private static SearchScoreProvider provider(VectorSet set, int vector) {
-        WantedVector wanted = set.wanted(vector);
+        QueryVector wanted = set.wanted(vector);
         ScoreFunction.ExactScoreFunction near = other -> set.near(wanted, other);
         return new DefaultSearchScoreProvider(near);
     }

@@ -95,18 +95,13 @@ public final class VectorGraph {
     }
 
     /// The nearest of the vectors that links lead to.
-    int nearest(VectorSet set, WantedVector wanted) {
+    int nearest(VectorSet set, QueryVector wanted) {
         SearchResult.NodeScore[] found = find(set, wanted, 1, BEAM_MIN, Bits.ALL);
         return found.length == 0 ? entry : found[0].node;
     }
 
     void search(
-            VectorSet set,
-            WantedVector wanted,
-            int from,
-            int to,
-            boolean thorough,
-            Candidates out) {
+            VectorSet set, QueryVector wanted, int from, int to, boolean thorough, Candidates out) {
         Bits accepted =
                 from == 0 && to == count() ? Bits.ALL : vector -> vector >= from && vector < to;
         int beam = beam(out.max(), thorough);
@@ -116,7 +111,7 @@ public final class VectorGraph {
     }
 
     private SearchResult.NodeScore[] find(
-            VectorSet set, WantedVector wanted, int count, int beam, Bits accepted) {
+            VectorSet set, QueryVector wanted, int count, int beam, Bits accepted) {
         ScoreFunction.ExactScoreFunction near = vector -> set.near(wanted, vector);
         LinkedVectors linked = new LinkedVectors(this, set);
         try (GraphSearcher searcher = new GraphSearcher(linked)) {

@@ -61,11 +61,11 @@ public final class VectorSet {
         return kind;
     }
 
-    WantedVector wanted(int vector) {
-        return new WantedVector(kind, codes, vector * codeLength);
+    QueryVector wanted(int vector) {
+        return new QueryVector(kind, codes, vector * codeLength);
     }
 
-    float near(WantedVector wanted, int vector) {
+    float near(QueryVector wanted, int vector) {
         return wanted.near(codes, vector * codeLength);
     }
 
@@ -73,7 +73,7 @@ public final class VectorSet {
     ///
     /// @param thorough whether a graph is to be searched with more care
     public void search(
-            WantedVector wanted, byte[] from, byte[] to, boolean thorough, Candidates out) {
+            QueryVector wanted, byte[] from, byte[] to, boolean thorough, Candidates out) {
         int first = seek(from);
         int last = seek(to);
         VectorGraph its = graph;

@@ -2,12 +2,12 @@ package io.helenus.engine.cluster.messaging.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.cluster.messaging.AnswerPath;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Message.Kind;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.PeerStatistics.LaneStatistics;
+import io.helenus.engine.cluster.messaging.ResponsePath;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.messaging.connection.TestPeer.Dropped;
 import io.helenus.engine.cluster.messaging.connection.TestPeer.Received;
@@ -141,7 +141,7 @@ final class NettyTransportTest {
                 TestPeer b = TestPeer.start(there)) {
             a.transport.send(there, message(Verb.UNKNOWN, 5, new byte[10]));
             Message request = b.nextReceived().message();
-            AnswerPath back = Objects.requireNonNull(request.back());
+            ResponsePath back = Objects.requireNonNull(request.back());
             assertThat(back.answer(answer(request, Lane.SMALL_BYTES_MAX))).isTrue();
             Received received = a.nextReceived();
             assertThat(received.from()).isEqualTo(there);

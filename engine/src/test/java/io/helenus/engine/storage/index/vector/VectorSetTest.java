@@ -69,7 +69,7 @@ class VectorSetTest {
         VectorCode kind = new VectorCode(similarity, DIMENSION);
         VectorSet set = set(kind, vectors);
         byte[] other = vector(2);
-        WantedVector wanted = WantedVector.of(other, kind);
+        QueryVector wanted = QueryVector.of(other, kind);
         for (int i = 0; i < vectors.length; i++) {
             float near = similarity.of(vectors[i], 0, floats(other));
             assertThat(set.near(wanted, i)).isCloseTo(near, within(0.01f * Math.max(1, near)));
@@ -91,7 +91,7 @@ class VectorSetTest {
         }
         int found = 0;
         for (int i = 0; i < QUERIES; i++) {
-            WantedVector wanted = WantedVector.of(vector(2), kind);
+            QueryVector wanted = QueryVector.of(vector(2), kind);
             Candidates one = new Candidates(WANTED);
             set.search(wanted, START, END, false, one);
             Candidates other = new Candidates(WANTED);
@@ -116,7 +116,7 @@ class VectorSetTest {
             VectorGraph graph = build.graph();
             for (int i = 0; i < 1_000; i += 100) {
                 Candidates found = new Candidates(1);
-                WantedVector wanted = WantedVector.of(vectors[i], kind);
+                QueryVector wanted = QueryVector.of(vectors[i], kind);
                 graph.search(set, wanted, 0, 1_000, false, found);
                 assertThat(places(found)).containsExactly(i);
             }
@@ -136,7 +136,7 @@ class VectorSetTest {
         VectorCode kind = new VectorCode(Similarity.EUCLIDEAN, DIMENSION);
         VectorSet set = set(kind, vectors(100));
         Candidates found = new Candidates(50);
-        set.search(WantedVector.of(vector(0), kind), place(20), place(30), false, found);
+        set.search(QueryVector.of(vector(0), kind), place(20), place(30), false, found);
         assertThat(places(found)).containsExactly(20, 21, 22, 23, 24, 25, 26, 27, 28, 29);
     }
 
@@ -151,7 +151,7 @@ class VectorSetTest {
                         .writeBytes(vectors[5], Float.BYTES, (DIMENSION - 1) * Float.BYTES)
                         .toArray();
         Candidates found = new Candidates(18);
-        set(kind, vectors).search(WantedVector.of(vector(0), kind), START, END, false, found);
+        set(kind, vectors).search(QueryVector.of(vector(0), kind), START, END, false, found);
         assertThat(places(found)).hasSize(18).doesNotContain(3, 4);
     }
 }

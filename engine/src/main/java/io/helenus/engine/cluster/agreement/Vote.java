@@ -1,6 +1,0 @@
-package io.helenus.engine.cluster.agreement;
-
-import io.helenus.engine.cluster.LogEntry;
-
-/// An accepted Paxos proposal: the entry and its ballot.
-public record Vote(Ballot ballot, LogEntry entry) {}

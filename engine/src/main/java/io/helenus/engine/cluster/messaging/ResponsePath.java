@@ -1,0 +1,10 @@
+package io.helenus.engine.cluster.messaging;
+
+/// The connection on which a request arrived, which is the cheapest path for its response.
+@FunctionalInterface
+public interface ResponsePath {
+    /// Sends an answer back, later. Any thread.
+    ///
+    /// @return whether it takes it; if not, the answer has to find another way
+    boolean answer(Message answer);
+}

@@ -1,0 +1,80 @@
+package io.helenus.engine.compaction;
+
+import io.helenus.engine.storage.SSTable;
+import io.helenus.engine.storage.TableStore;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/// Keeps compactions within the free disk space. Each may need as much space as its input takes, and running
+/// compactions still need the part that they have not written yet. Called on any thread, without the manager's lock.
+final class DiskSpaceBudget {
+    private final LongSupplier bytesAhead;
+    private final CompactionListener listener;
+
+    /// @param bytesAhead what those that run may still write
+    DiskSpaceBudget(LongSupplier bytesAhead, CompactionListener listener) {
+        this.bytesAhead = bytesAhead;
+        this.listener = listener;
+    }
+
+    private long usable(TableStore table) throws IOException {
+        return table.usableBytes() - bytesAhead.getAsLong();
+    }
+
+    /// What a compaction of a table may take now; all that there is, if nobody can say.
+    long bytes(TableStore table) {
+        try {
+            return usable(table);
+        } catch (IOException e) {
+            return Long.MAX_VALUE; // the next write says more
+        }
+    }
+
+    /// Leaves the largest files out as long as there is too little room.
+    ///
+    /// @param needsAll whether it is all or nothing
+    /// @return those that fit; none if these are not worth it
+    List<SSTable> fitting(TableStore table, List<SSTable> wanted, boolean needsAll) {
+        List<SSTable> files = new ArrayList<>(wanted);
+        files.sort(Comparator.comparingLong((SSTable file) -> file.file().bytes()).reversed());
+        try {
+            while (!files.isEmpty()) {
+                long needed = files.stream().mapToLong(file -> file.file().bytes()).sum();
+                long usable = usable(table);
+                if (needed <= usable) {
+                    return files;
+                }
+                files.removeFirst();
+                if (needsAll || files.size() < 2) {
+                    listener.onNoRoom(table, needed, usable);
+                    return List.of();
+                }
+            }
+        } catch (IOException e) {
+            return List.of(); // the next write says more
+        }
+        return files;
+    }
+
+    /// Refuses one that is among those that run, but has not begun, if there is too little room for it.
+    void refuseWithout(CompactionJob job) {
+        long needed = job.bytesTotal();
+        long usable;
+        try {
+            usable = usable(job.table()) + job.bytesAhead(); // which is its own need
+        } catch (IOException e) {
+            return; // the next write says more
+        }
+        if (needed > usable) {
+            listener.onNoRoom(job.table(), needed, usable);
+            job.refuse(
+                    new IOException(
+                            ("Not enough space for compaction of %s: it may need %d bytes of"
+                                            + " disk, and %d are free")
+                                    .formatted(job.table(), needed, usable)));
+        }
+    }
+}

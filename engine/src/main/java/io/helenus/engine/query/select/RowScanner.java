@@ -1,0 +1,270 @@
+package io.helenus.engine.query.select;
+
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.plan.RowFilter;
+import io.helenus.engine.query.selector.RowValues;
+import io.helenus.engine.query.value.Evaluation;
+import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.siblings.SiblingLimit;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowKeys;
+import io.helenus.sstable.model.RowReader;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the stored rows of a SELECT from cursors, in any order, and offers those that pass the filters to the page.
+/// Tracks the current partition. Reusable; not thread-safe.
+final class RowScanner {
+    /// Rows of the pages in which aggregates go through a table for clients that do not page.
+    private static final int AGGREGATED_PAGE_ROWS = 10_000;
+
+    private final Evaluation evaluation;
+    private final RowReader reader;
+    private final SelectValues values;
+    private final ReadBudget budget;
+    private final ReadGuard guard;
+    private final PageWriter page;
+    private final RowCopier copier;
+    private final ByteWriter partition = new ByteWriter(256);
+    private final ByteWriter key = new ByteWriter(256);
+    private final Slice slice = new Slice();
+    private @Nullable StoredRow row;
+    private @Nullable SelectPlan plan;
+    private @Nullable Request request;
+    private @Nullable SiblingCursor siblings; // over the open cursor, if the table has siblings
+    private boolean hasWarnedOfSiblings;
+    private int keyIndex;
+    private int arenaMark;
+    private int aggregatedRows; // of the page that an aggregate is in
+
+    RowScanner(
+            Evaluation evaluation,
+            RowReader reader,
+            SelectValues values,
+            ReadBudget budget,
+            ReadGuard guard,
+            PageWriter page) {
+        this.evaluation = evaluation;
+        this.reader = reader;
+        this.values = values;
+        this.budget = budget;
+        this.guard = guard;
+        this.page = page;
+        copier = new RowCopier(reader, budget, page);
+    }
+
+    void start(SelectPlan selectPlan, Request asked) {
+        plan = selectPlan;
+        request = asked;
+        keyIndex = 0;
+        aggregatedRows = 0;
+        hasWarnedOfSiblings = false;
+        arenaMark = evaluation.arena().length();
+        StoredRow current = row;
+        if (current == null) {
+            current = new StoredRow(reader, evaluation, selectPlan.fetched());
+            row = current;
+        }
+        current.open(selectPlan.fetched());
+    }
+
+    /// Lets go of the request.
+    void end() {
+        plan = null;
+        request = null;
+        siblings = null;
+    }
+
+    SelectPlan plan() {
+        if (plan == null) {
+            throw new IllegalStateException("Nothing is being executed");
+        }
+        return plan;
+    }
+
+    private Request request() {
+        if (request == null) {
+            throw new IllegalStateException("Nothing is being executed");
+        }
+        return request;
+    }
+
+    StoredRow row() {
+        if (row == null) {
+            throw new IllegalStateException("Nothing is being executed");
+        }
+        return row;
+    }
+
+    /// Token, length and key of the partition that was entered last; empty before the first.
+    ByteWriter partition() {
+        return partition;
+    }
+
+    void clearPartition() {
+        partition.clear();
+    }
+
+    /// Takes the partition for the one that rows are of from here on.
+    ///
+    /// @param limit of its rows
+    void enterPartition(byte[] prefix, int offset, int length, int limit) {
+        partition.clear().writeBytes(prefix, offset, length);
+        row().startPartition();
+        page.startPartition(limit);
+    }
+
+    /// Which of the keys that the statement gives the partition has.
+    void keyIndex(int index) {
+        keyIndex = index;
+    }
+
+    void open(RowCursor cursor, boolean reversed) {
+        SelectPlan selectPlan = plan();
+        reader.decidedBy(selectPlan.fetched().deciding());
+        siblings =
+                selectPlan.table().keepsSiblings()
+                        ? new SiblingCursor(
+                                cursor,
+                                reversed,
+                                selectPlan.fetched(),
+                                evaluation,
+                                reader.tally(),
+                                this::isWanted)
+                        : null;
+        reader.open(
+                siblings == null ? cursor : siblings,
+                reversed,
+                selectPlan.fetched().slotOfColumnId(),
+                selectPlan.fetched().slots(),
+                siblings == null && selectPlan.fetched().mayHaveElements(),
+                evaluation.nowSeconds());
+        copier.start(selectPlan, evaluation.nowSeconds());
+    }
+
+    /// Copies the next rows of the open cursor to the page, as far as the fast path applies; see [RowCopier].
+    ///
+    /// @return how many
+    int copyRun(RowCursor cursor) {
+        CopyPlan copyPlan = plan().copyPlan();
+        return copyPlan == null ? 0 : copier.copyRun(copyPlan, cursor, row(), keyIndex);
+    }
+
+    /// Takes over the partition's static row, if it is of interest.
+    ///
+    /// @param cursor over the partition's static entries, which it closes
+    /// @return false if it became too much for here
+    boolean readStatic(RowCursor cursor) {
+        try (cursor) {
+            open(cursor, false);
+            while (reader.next()) {
+                row().takeStatic();
+                if (!budget.take()) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    /// [PositionRange#search] for the row that the reader is at.
+    int searchRow(List<PositionRange> ranges) {
+        int at = reader.keyOffset();
+        return PositionRange.search(
+                ranges, reader.keyArray(), at + partition.length(), at + reader.keyLength());
+    }
+
+    /// Skips the rows before a position of the current partition, or from it on in reverse.
+    void skipTo(byte[] position) {
+        key.clear().writeBytes(partition.array(), 0, partition.length()).writeBytes(position);
+        reader.skipTo(key.array(), 0, key.length());
+    }
+
+    /// Offers the row that the reader is at.
+    void offerRow() {
+        if (siblings != null) {
+            offerSiblings(siblings);
+            return;
+        }
+        row().atRow();
+        offer(reader.keyArray(), reader.keyOffset(), reader.keyLength());
+    }
+
+    private void offerSiblings(SiblingCursor current) {
+        if (current.liveVersions() > SiblingLimit.WARN && !hasWarnedOfSiblings) {
+            hasWarnedOfSiblings = true;
+            guard.warn(SiblingLimit.warning(plan().table().toString(), current.liveVersions()));
+        }
+        byte[] array = current.keyArray();
+        int length = current.keyLength();
+        if (plan().aggregates() || plan().sorted()) {
+            int limit = plan().aggregates() ? Integer.MAX_VALUE : page.leftInPartition();
+            for (Sibling sibling : current.siblings(limit)) {
+                if (page.take(sibling, array, 0, length, keyIndex) && plan().aggregates()) {
+                    countAggregated();
+                }
+            }
+        } else {
+            page.takeTogether(current.siblings(page.leftByLimits()), array, length, keyIndex);
+        }
+        evaluation.arena().setLength(arenaMark);
+    }
+
+    /// Offers the partition itself as a row: only its key and static columns have values.
+    void offerPartition() {
+        key.clear().writeBytes(partition.array(), 0, partition.length());
+        key.writeByte(RowKeys.BOUND_AFTER);
+        row().atPartitionOnly(key.array(), 0);
+        offer(key.array(), 0, key.length());
+    }
+
+    private void offer(byte[] array, int offset, int length) {
+        if (isWanted(row())
+                && isRanked()
+                && page.take(row(), array, offset, length, keyIndex)
+                && plan().aggregates()) {
+            countAggregated();
+        }
+        evaluation.arena().setLength(arenaMark);
+    }
+
+    private boolean isWanted(RowValues candidate) {
+        List<RowFilter.Check> checks = values.checks();
+        for (int i = 0; i < checks.size(); i++) {
+            candidate.get(plan().filterColumns().get(i), slice);
+            if (!checks.get(i).accepts(slice.copy())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /// Says how near the row is, if that is asked.
+    ///
+    /// @return false if it has no vector
+    private boolean isRanked() {
+        AnnOrdering nearest = plan().nearest();
+        if (nearest == null) {
+            return true;
+        }
+        float[] wanted = values.wantedVector();
+        row().get(nearest.column(), slice);
+        if (slice.length() != wanted.length * Float.BYTES) {
+            return false;
+        }
+        page.rank(nearest.rank(slice, wanted));
+        return true;
+    }
+
+    /// An aggregate is held to the limits of a client that reads the same rows page by page.
+    private void countAggregated() {
+        Request asked = request();
+        int pageRows = asked.pageSize > 0 ? asked.pageSize : AGGREGATED_PAGE_ROWS;
+        if (++aggregatedRows == pageRows) {
+            aggregatedRows = 0;
+            guard.endPage(plan(), asked, partition);
+        }
+    }
+}

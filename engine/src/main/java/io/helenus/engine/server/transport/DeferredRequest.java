@@ -1,0 +1,578 @@
+package io.helenus.engine.server.transport;
+
+import io.helenus.engine.cluster.fairness.ScheduledLevel;
+import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.Recipient;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.query.sharing.SharedRead;
+import io.helenus.engine.replication.read.AsyncRead;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.metrics.RequestCounts;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// A request that is not answered where it arrived. It is passed to the handler as the completion of
+/// every request, but used up only by those that need it.
+///
+/// The loop fills it; then [#run] on a reader thread, or whoever completes it, sets the outcome and
+/// posts [#deliver] to the loop. The hand-overs through executors order the accesses.
+///
+/// It also stands for the client while the answer is made, wherever that is.
+final class DeferredRequest implements RequestHandler.Completion, Recipient, Runnable {
+    private static final Logger LOG = LoggerFactory.getLogger(DeferredRequest.class);
+    private static final int FIRST_BYTES = 1024;
+    private static final byte[] NOTHING = {};
+
+    /// Larger answers take a loop too long.
+    private static final int LOOP_BYTES_MAX = 1 << 20;
+
+    /// How long an answer of several rows without pages waits for memory. Most clients wait no longer either.
+    private static final long ROOM_MILLIS_MAX = 5_000;
+
+    /// An answer was given up, and is made anew when there is as much memory as it needs.
+    private static final class NoRoomException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        // Shared on purpose: it has neither stack trace nor suppressed exceptions.
+        @SuppressWarnings("StaticAssignmentOfThrowable")
+        private static final NoRoomException INSTANCE = new NoRoomException();
+
+        private NoRoomException() {
+            super("Not enough memory for the response", null, false, false);
+        }
+    }
+
+    /// What is done for a request, on a reader thread or when others have answered.
+    @FunctionalInterface
+    interface Work {
+        Outcome run(Request request, ByteWriter body, boolean ioAllowed, DeferredRequest later);
+    }
+
+    private final LoopState loop;
+    private final AtomicBoolean completed = new AtomicBoolean();
+    private @Nullable Connection connection;
+    private int version;
+    private int stream;
+    private int bytes;
+    private @Nullable Request request;
+    private @Nullable Work work;
+    private @Nullable ScheduledLevel level;
+    private long queuedNanos;
+
+    // For those who want to see what runs.
+    private @Nullable Supplier<String> task;
+    private long begunNanos;
+    private volatile long startedNanos; // 0 until then
+
+    // Where the response is counted; set by countIn.
+    private @Nullable RequestCounts counts;
+    private int kind;
+
+    // Of OpenRequests.
+    @Nullable DeferredRequest previous;
+    @Nullable DeferredRequest next;
+
+    private @Nullable ByteWriter readerBody; // once it has run on a reader thread
+    private volatile @Nullable RequestAccount
+            account; // from its run on a reader thread to its outcome
+    private long taken; // of the client's share, for the answer that is being made
+    private long needed; // before it is made again
+    private boolean patient; // pages would not help it
+    private byte[] body = NOTHING;
+    private int bodyLength;
+    private List<String> warnings = List.of();
+    private @Nullable CqlException error;
+
+    /// Loop only: the request was answered in another way, what comes is ignored.
+    private boolean abandoned;
+
+    DeferredRequest(LoopState loop) {
+        this.loop = loop;
+    }
+
+    /// Before each request: for whom it would be.
+    void prepare(Connection connection, int version, int stream, int bytes) {
+        this.connection = connection;
+        this.version = version;
+        this.stream = stream;
+        this.bytes = bytes;
+        request = null;
+    }
+
+    /// @param level in which the request goes on wherever it runs; null if it is not scheduled
+    void scheduled(@Nullable ScheduledLevel level, long queuedNanos) {
+        this.level = level;
+        this.queuedNanos = queuedNanos;
+    }
+
+    Connection connection() {
+        Connection mine = connection;
+        if (mine == null) {
+            throw new IllegalStateException("not prepared");
+        }
+        return mine;
+    }
+
+    int version() {
+        return version;
+    }
+
+    int stream() {
+        return stream;
+    }
+
+    int bytes() {
+        return bytes;
+    }
+
+    /// Counts what the request has built on the loop, such as its mutations, as bytes in flight.
+    void holds(int more) {
+        bytes += more;
+    }
+
+    /// Its tracing id and warnings go into the answer.
+    void request(Request request) {
+        this.request = request;
+    }
+
+    void work(Request detached, Work work) {
+        request = detached;
+        this.work = work;
+    }
+
+    /// Before it is handed on.
+    ///
+    /// @param what it asks for
+    void describe(Supplier<String> what, long nowNanos) {
+        task = what;
+        begunNanos = nowNanos;
+    }
+
+    /// It waits for no thread, or no longer.
+    void begins(long nowNanos) {
+        if (startedNanos == 0) {
+            startedNanos = nowNanos == 0 ? 1 : nowNanos;
+        }
+    }
+
+    /// Null for what is no request for data, or for nobody any more. On the loop.
+    @Nullable RunningRequest running(long nowNanos) {
+        Supplier<String> what = task;
+        if (what == null || completed.get() || hasLeft()) {
+            return null;
+        }
+        long started = startedNanos;
+        long from = started == 0 ? nowNanos : started;
+        return new RunningRequest(
+                connection().remoteAddress(),
+                stream,
+                Math.max(0, from - begunNanos),
+                Math.max(0, nowNanos - from),
+                what.get());
+    }
+
+    void abandon() {
+        abandoned = true;
+    }
+
+    /// On a reader thread.
+    @Override
+    public void run() {
+        if (level == null) {
+            runWithIo();
+        } else {
+            level.run(this::runWithIo);
+        }
+    }
+
+    private void runWithIo() {
+        Work mine = work;
+        Request theirs = request;
+        Connection client = connection();
+        if (mine == null || theirs == null) {
+            throw new IllegalStateException("no work");
+        }
+        if (!client.isOpen()) {
+            drop();
+            return;
+        }
+        if (!client.takesResults()) { // results would pile up: wait until the client reads
+            giveBackTaken();
+            leaveSharedRead(null);
+            post(() -> client.park(this));
+            return;
+        }
+        ResultMemory results = loop.shared.results;
+        if (taken == 0 && !results.hasRoom()) {
+            if (client.throwsOnOverload()) {
+                failed(Dispatcher.overloaded());
+            } else {
+                leaveSharedRead(null);
+                results.await(this);
+            }
+            return;
+        }
+        theirs.pageBytesMax = results.pageBytes();
+        theirs.recipient = this;
+        begins(loop.shared.nanoTime.getAsLong());
+        ByteWriter out = new ByteWriter(FIRST_BYTES);
+        readerBody = out;
+        RequestAccount charged = theirs.openAccount();
+        account = charged;
+        try {
+            Outcome outcome = charged.run(() -> mine.run(theirs, out, true, this));
+            if (outcome == Outcome.DONE) {
+                finish(out.array(), out.length(), theirs.warnings(), null);
+            } else if (outcome == Outcome.NEEDS_IO) {
+                throw new IllegalStateException("NEEDS_IO where I/O is allowed");
+            }
+        } catch (NoRoomException e) {
+            closeAccount();
+            giveBackTaken();
+            theirs.startOver();
+            leaveSharedRead(null);
+            awaitNeeded();
+        } catch (CqlException e) {
+            finish(out.array(), 0, theirs.warnings(), e);
+        } catch (OutOfMemoryError e) { // of the heap or beside it; the process may go on
+            finish(NOTHING, 0, List.of(), Dispatcher.serverError(e));
+            throw e;
+        } catch (Throwable e) {
+            LOG.error("Request of {} failed", theirs.client.remoteAddress(), e);
+            finish(out.array(), 0, List.of(), Dispatcher.serverError(e));
+        }
+    }
+
+    /// Waits for other nodes, which were asked, and tries again on the loop.
+    void awaitAnswers(AsyncRead asked) {
+        asked.whenAnswered(() -> {
+            if (loop.eventLoop.inEventLoop() && !loop.busy) {
+                answered();
+            } else {
+                post(this::answered);
+            }
+        });
+    }
+
+    /// Waits for the request's group of identical reads, and tries again on the loop.
+    ///
+    /// @return false if it has no group to wait for
+    boolean awaitSharedRead() {
+        SharedRead shared = request == null ? null : request.shared;
+        return shared != null && shared.await(() -> post(this::answered), this::schedule);
+    }
+
+    private void schedule(long delayNanos, Runnable action) {
+        var _ = loop.eventLoop.schedule(Callbacks.logged(action), delayNanos, TimeUnit.NANOSECONDS);
+    }
+
+    /// Other clients' reads must not wait for this client, nor for a request that has ended.
+    private void leaveSharedRead(@Nullable CqlException failure) {
+        Request theirs = request;
+        if (theirs != null && theirs.shared != null) {
+            theirs.shared.leave(failure);
+        }
+    }
+
+    private void answered() {
+        Work mine = work;
+        Request theirs = request;
+        if (mine == null || theirs == null) {
+            throw new IllegalStateException("no work");
+        }
+        ResultMemory results = loop.shared.results;
+        if (!connection().isOpen() || !connection().takesResults() || !results.hasRoom()) {
+            runOnReader(theirs);
+            return;
+        }
+        theirs.pageBytesMax = results.pageBytes();
+        theirs.recipient = this;
+        ByteWriter out = loop.bodyWriter();
+        loop.busy = true;
+        Outcome outcome = Outcome.DONE;
+        CqlException failure = null;
+        loop.account.start();
+        try {
+            outcome = mine.run(theirs, out, false, this);
+        } catch (CqlException e) {
+            failure = e;
+        } catch (OutOfMemoryError e) {
+            failure = Dispatcher.serverError(e);
+            throw e;
+        } catch (Throwable e) {
+            LOG.error("Request of {} failed", theirs.client.remoteAddress(), e);
+            failure = Dispatcher.serverError(e);
+        } finally {
+            loop.busy = false;
+            long _ = loop.account.stop();
+            if (outcome == Outcome.ASKED && theirs.asked != null) { // after waiting for its group
+                awaitAnswers(theirs.asked);
+            } else if (outcome != Outcome.DONE) {
+                runOnReader(theirs);
+            } else if (complete(
+                    out.array(), failure == null ? out.length() : 0, theirs.warnings(), failure)) {
+                deliver();
+            }
+        }
+    }
+
+    /// Asks others anew, and waits there.
+    private void runOnReader(Request again) {
+        again.asked = null;
+        again.startOver();
+        loop.submit(this);
+    }
+
+    @Override
+    public void countIn(RequestCounts counts, int kind) {
+        this.counts = counts;
+        this.kind = kind;
+    }
+
+    /// Counts the response, if the request was for a table. On the loop.
+    ///
+    /// @param code null for a result
+    void count(long micros, @Nullable ErrorCode code) {
+        RequestCounts table = counts;
+        if (table != null) {
+            counts = null;
+            table.add(loop.index, kind, micros + TimeUnit.NANOSECONDS.toMicros(queuedNanos), code);
+        }
+    }
+
+    @Override
+    public boolean hasLeft() {
+        return !connection().isOpen();
+    }
+
+    @Override
+    public long room(long made, int rows, boolean canEnd) {
+        ResultShare share = connection().results();
+        ByteWriter out = readerBody;
+        if (out == null) {
+            if (made > LOOP_BYTES_MAX || !share.permits(made)) {
+                throw BlockNotCachedException.INSTANCE; // where it can be waited for
+            }
+            return LOOP_BYTES_MAX;
+        }
+        loop.shared.bodies.enlarge(out);
+        long max = loop.shared.results.clientBytesMax();
+        boolean oneRow = rows <= 1; // whatever its size, it is the smallest answer
+        if (made > max && !canEnd && !oneRow) {
+            throw tooLarge(max);
+        }
+        long more = oneRow ? 0 : Math.max(FREE_BYTES, made / 4);
+        long wanted = Math.min(max, made + more);
+        if (wanted <= taken || share.tryTake(wanted - taken)) {
+            taken = Math.max(wanted, taken);
+            return oneRow ? Math.max(made, taken) : taken;
+        }
+        if (canEnd) {
+            return taken;
+        }
+        if (connection().throwsOnOverload()) {
+            throw Dispatcher.overloaded();
+        }
+        needed = oneRow ? wanted : Math.min(max, 2 * made);
+        patient = oneRow;
+        throw NoRoomException.INSTANCE;
+    }
+
+    /// INVALID, as drivers do not try that again on other nodes.
+    private static CqlException tooLarge(long max) {
+        return CqlException.invalid(
+                "The response is larger than %d bytes, the limit for one client (half of native_transport_max_result_data_in_flight): read it in pages by setting the driver's page size (fetch size), or add a LIMIT"
+                        .formatted(max));
+    }
+
+    private void awaitNeeded() {
+        post(() -> {
+            if (!patient) {
+                schedule(TimeUnit.MILLISECONDS.toNanos(ROOM_MILLIS_MAX), this::giveUpWaiting);
+            }
+            loop.shared.results.awaitNeeded(this);
+        });
+    }
+
+    private void giveUpWaiting() {
+        if (!patient && loop.shared.results.giveUp(this)) {
+            failed(
+                    new CqlException(
+                            ErrorCode.OVERLOADED,
+                            "The response needs more than %d bytes, and other responses are using that memory: read it in pages by setting the driver's page size (fetch size), add a LIMIT, or retry later"
+                                    .formatted(needed / 2)));
+        }
+    }
+
+    /// Any thread, perhaps several: takes what the answer needs. One that nobody waits for shall not stand
+    /// in the way of others.
+    boolean takeNeeded() {
+        ResultShare share = connection().results();
+        if (hasLeft()) {
+            share.take(needed);
+            return true;
+        }
+        return share.tryTake(needed);
+    }
+
+    void giveBackNeeded() {
+        connection().results().giveBack(needed);
+    }
+
+    /// After [#takeNeeded], by one thread.
+    void againWithNeeded() {
+        taken = needed;
+        again();
+    }
+
+    private void giveBackTaken() {
+        long had = taken;
+        taken = 0;
+        if (had > 0) {
+            connection().results().giveBack(had);
+        }
+    }
+
+    /// Any thread: [#run] found no room for its result, and there may be some now.
+    void again() {
+        post(() -> {
+            if (connection().isOpen()) {
+                loop.submit(this);
+            } else {
+                drop();
+            }
+        });
+    }
+
+    @Override
+    public void done(byte[] body, List<String> warnings) {
+        finish(body, body.length, warnings, null);
+    }
+
+    @Override
+    public void failed(CqlException error) {
+        finish(NOTHING, 0, List.of(), error);
+    }
+
+    @Override
+    public Executor loop() {
+        return this::post;
+    }
+
+    /// Any thread: there is nobody to answer any more.
+    void drop() {
+        failed(new CqlException(ErrorCode.SERVER_ERROR, "the connection is closed"));
+    }
+
+    private void finish(
+            byte[] bytes, int length, List<String> texts, @Nullable CqlException failure) {
+        if (complete(bytes, length, texts, failure)) {
+            post(this::deliver);
+        }
+    }
+
+    private boolean complete(
+            byte[] bytes, int length, List<String> texts, @Nullable CqlException failure) {
+        if (!completed.compareAndSet(false, true)) {
+            return false; // a second outcome is a mistake of its sender; the first one stands
+        }
+        closeAccount();
+        leaveSharedRead(failure);
+        body = bytes;
+        bodyLength = length;
+        warnings = texts;
+        error = failure;
+        connection().onItsWay(length);
+        connection().results().take(length);
+        giveBackTaken();
+        return true;
+    }
+
+    private void closeAccount() {
+        RequestAccount open = account;
+        if (open != null) {
+            account = null;
+            open.close();
+        }
+    }
+
+    private void post(Runnable task) {
+        try {
+            ScheduledLevel mine = level;
+            ServiceLevelScheduler scheduler = loop.shared.scheduler;
+            loop.eventLoop.execute(
+                    mine == null || scheduler == null ? task : () -> scheduler.resume(mine, task));
+        } catch (RejectedExecutionException e) {
+            LOG.debug("A response completed after shutdown", e);
+        }
+    }
+
+    private void deliver() {
+        connection().onItsWay(-bodyLength);
+        boolean sent = false;
+        try {
+            send();
+            sent = true;
+        } finally {
+            if (!sent) { // no memory: better no connection than one on which an answer never comes
+                connection().close();
+            }
+            poolBody();
+            body = NOTHING;
+            connection().results().giveBack(bodyLength);
+        }
+    }
+
+    /// After the response was copied to the connection. A body that was completed later is not the reader thread's.
+    @SuppressWarnings("ReferenceEquality")
+    private void poolBody() {
+        if (readerBody != null && readerBody.array() == body) {
+            loop.shared.bodies.keep(readerBody);
+        }
+    }
+
+    private void send() {
+        Connection client = connection();
+        if (abandoned) {
+            client.submitParked();
+            return;
+        }
+        client.finished(this);
+        if (client.isOpen()) {
+            CqlException failure = error;
+            Request theirs = request;
+            count(
+                    TimeUnit.NANOSECONDS.toMicros(loop.shared.nanoTime.getAsLong() - begunNanos),
+                    failure == null ? null : failure.code());
+            if (failure != null) {
+                loop.dispatcher.sendError(client, version, stream, failure, warnings);
+            } else {
+                loop.dispatcher.sendResult(
+                        client,
+                        version,
+                        stream,
+                        theirs == null ? null : theirs.tracingId(),
+                        warnings,
+                        body,
+                        bodyLength);
+            }
+            loop.flushSoon(client);
+            client.submitParked();
+        }
+        loop.retryWaiting();
+    }
+}
