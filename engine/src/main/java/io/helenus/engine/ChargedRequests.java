@@ -1,8 +1,8 @@
 package io.helenus.engine;
 
+import io.helenus.engine.query.PrefetchQueue;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
-import io.helenus.engine.query.prefetch.PrefetchQueue;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.budget.RequestBudget;

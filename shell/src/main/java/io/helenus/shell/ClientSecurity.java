@@ -1,7 +1,8 @@
 package io.helenus.shell;
 
-import io.helenus.shell.ShellOptions.InvalidOptionException;
 import io.helenus.shell.input.PasswordPrompt;
+import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.shell.tls.TlsOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;

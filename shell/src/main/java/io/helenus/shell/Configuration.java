@@ -1,6 +1,8 @@
 package io.helenus.shell;
 
-import io.helenus.shell.ShellOptions.InvalidOptionException;
+import io.helenus.shell.options.Cqlshrc;
+import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.tls.TlsOptions;
 import java.io.IOException;

@@ -15,6 +15,8 @@ import io.helenus.shell.input.InteractiveInput;
 import io.helenus.shell.input.Interpreter;
 import io.helenus.shell.input.PlainInput;
 import io.helenus.shell.input.Prompts;
+import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.text.TextFiles;
 import io.helenus.shell.text.UndecodableTextException;
 import java.io.BufferedReader;

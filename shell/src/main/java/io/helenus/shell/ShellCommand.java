@@ -1,9 +1,11 @@
 package io.helenus.shell;
 
-import io.helenus.shell.ShellOptions.InvalidOptionException;
 import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.DriverClient;
 import io.helenus.shell.client.ShellVersion;
+import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellOptions;
+import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;

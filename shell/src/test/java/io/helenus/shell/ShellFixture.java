@@ -2,6 +2,7 @@ package io.helenus.shell;
 
 import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.ClientFactory.Target;
+import io.helenus.shell.options.ShellEnvironment;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;

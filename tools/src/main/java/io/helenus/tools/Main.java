@@ -1,5 +1,24 @@
 package io.helenus.tools;
 
+import io.helenus.tools.command.backup.BackupTool;
+import io.helenus.tools.command.bench.BenchCommand;
+import io.helenus.tools.command.bulk.BulkTool;
+import io.helenus.tools.command.bulk.InterruptibleInput;
+import io.helenus.tools.command.changes.ChangesCommand;
+import io.helenus.tools.command.changes.LineOutput;
+import io.helenus.tools.command.cluster.ClusterCommand;
+import io.helenus.tools.command.migrate.MigrateCommand;
+import io.helenus.tools.command.nodetool.NodeTool;
+import io.helenus.tools.command.security.EncryptionCommand;
+import io.helenus.tools.command.security.SecurityCommand;
+import io.helenus.tools.command.server.ConfigCommand;
+import io.helenus.tools.command.server.QuickstartCommand;
+import io.helenus.tools.command.server.ServerCommand;
+import io.helenus.tools.command.shell.ShellLaunch;
+import io.helenus.tools.command.sstable.SstableCommand;
+import io.helenus.tools.lib.cli.Command;
+import io.helenus.tools.lib.cli.Context;
+import io.helenus.tools.lib.cli.UsageException;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -35,23 +54,40 @@ public final class Main {
             this.summary = summary;
         }
 
-        Command command() {
+        int run(List<String> arguments, Context context)
+                throws UsageException, InterruptedException {
             return switch (this) {
-                case QUICKSTART -> new QuickstartCommand();
-                case SERVER -> new ServerCommand();
-                case SHELL -> new ShellLaunch();
-                case SSTABLE -> new SstableCommand();
-                case VERSION -> new VersionCommand();
-                case NODE -> new NodeLaunch();
-                case BULK -> new BulkLaunch();
-                case BACKUP -> new BackupLaunch();
-                case MIGRATE -> new MigrateLaunch();
-                case CHANGES -> new ChangesLaunch();
-                case CLUSTER -> new ClusterCommand();
-                case CONFIG -> new ConfigCommand();
-                case SECURITY -> new SecurityCommand();
-                case ENCRYPTION -> new EncryptionCommand();
-                case BENCH -> new BenchLaunch();
+                case QUICKSTART -> new QuickstartCommand().run(arguments, context);
+                case SERVER -> new ServerCommand().run(arguments, context);
+                case SHELL -> new ShellLaunch().run(arguments, context);
+                case SSTABLE -> new SstableCommand().run(arguments, context);
+                case VERSION -> new VersionCommand().run(arguments, context);
+                case NODE -> NodeTool.run(arguments, context.outWriter(), context.errWriter());
+                case BULK ->
+                        BulkTool.run(
+                                arguments,
+                                InterruptibleInput.standard(),
+                                context.outWriter(),
+                                context.errWriter());
+                case BACKUP -> BackupTool.run(arguments, context.outWriter(), context.errWriter());
+                case MIGRATE ->
+                        MigrateCommand.run(
+                                arguments,
+                                context.variables(),
+                                context.outWriter(),
+                                context.errWriter());
+                case CHANGES ->
+                        ChangesCommand.run(
+                                arguments,
+                                VersionCommand.number(),
+                                LineOutput.standard(),
+                                context.outWriter(),
+                                context.errWriter());
+                case CLUSTER -> new ClusterCommand().run(arguments, context);
+                case CONFIG -> new ConfigCommand().run(arguments, context);
+                case SECURITY -> new SecurityCommand().run(arguments, context);
+                case ENCRYPTION -> new EncryptionCommand().run(arguments, context);
+                case BENCH -> BenchCommand.run(arguments, context.outWriter(), context.errWriter());
             };
         }
 
@@ -109,7 +145,7 @@ public final class Main {
 
     private static int run(Name name, List<String> arguments, Context context) {
         try {
-            return name.command().run(arguments, context);
+            return name.run(arguments, context);
         } catch (UsageException e) {
             context.err().println(e.getMessage());
             context.err().println("Try 'helenus %s --help'.".formatted(name.text()));

@@ -1,5 +1,6 @@
 package io.helenus.tools;
 
+import io.helenus.tools.lib.cli.UsageException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

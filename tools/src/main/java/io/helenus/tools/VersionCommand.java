@@ -1,5 +1,9 @@
 package io.helenus.tools;
 
+import io.helenus.tools.lib.cli.ArgumentParser;
+import io.helenus.tools.lib.cli.Command;
+import io.helenus.tools.lib.cli.Context;
+import io.helenus.tools.lib.cli.UsageException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

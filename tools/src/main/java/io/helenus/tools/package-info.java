@@ -7,7 +7,7 @@
 /// This package supplies the process's real clock, environment, streams and threads. Only commands that run a node
 /// write a log, to `logs` in the node's directory (`conf/logback.xml`).
 ///
-/// [io.helenus.tools.ArgumentParser] parses the options of the commands that start a node. They avoid picocli
+/// [io.helenus.tools.lib.cli.ArgumentParser] parses the options of the commands that start a node. They avoid picocli
 /// because its class files are too old for the JVM's cache of linked classes, without which a node takes twice as
 /// long to start.
 @NullMarked

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.util.json.Json;
 import io.helenus.testing.Reserved;
+import io.helenus.tools.lib.cli.Context;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

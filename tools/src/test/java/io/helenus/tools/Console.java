@@ -1,5 +1,6 @@
 package io.helenus.tools;
 
+import io.helenus.tools.lib.cli.Context;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

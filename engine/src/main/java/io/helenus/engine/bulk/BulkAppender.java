@@ -2,15 +2,15 @@ package io.helenus.engine.bulk;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
-import io.helenus.engine.query.plan.MutationTarget;
+import io.helenus.engine.query.modification.MutationTarget;
+import io.helenus.engine.query.modification.WriteTimes;
 import io.helenus.engine.query.plan.Workspace;
-import io.helenus.engine.query.plan.WriteTimes;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationReader.Operation;
 import io.helenus.engine.storage.mutation.MutationWriter;
-import io.helenus.engine.types.JavaValues;
+import io.helenus.engine.types.value.JavaValues;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.util.Arrays;

@@ -1,6 +1,5 @@
 package io.helenus.engine.coordinator;
 
-import io.helenus.engine.cluster.placement.ReplicaNode;
 import org.jspecify.annotations.Nullable;
 
 /// Consistency levels; the ordinal is the native protocol's number.
@@ -35,9 +34,5 @@ public enum ConsistencyLevel {
     /// Whether only replicas of the data centre count in which the request came.
     public boolean isLocal() {
         return this == LOCAL_ONE || this == LOCAL_QUORUM || this == LOCAL_SERIAL;
-    }
-
-    public boolean counts(ReplicaNode replica) {
-        return replica.isInLocalDatacenter() || !isLocal();
     }
 }

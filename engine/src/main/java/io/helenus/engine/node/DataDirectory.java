@@ -1,5 +1,6 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -31,7 +32,9 @@ final class DataDirectory implements AutoCloseable {
         Path ownReal = real(own);
         for (Path parent = real(path).getParent(); parent != null; parent = parent.getParent()) {
             boolean isNode =
-                    Files.exists(parent.resolve(NodeMetadata.DIRECTORY).resolve(MetadataLog.NAME));
+                    Files.exists(
+                            parent.resolve(NodeOptions.METADATA_DIRECTORY)
+                                    .resolve(MetadataLog.NAME));
             if (isNode && !parent.equals(ownReal)) {
                 throw new IOException(
                         "Directory %s lies within %s, the data directory of another node"

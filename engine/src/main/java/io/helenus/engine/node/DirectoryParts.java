@@ -4,6 +4,8 @@ import io.helenus.commitlog.CommitLogReplay;
 import io.helenus.commitlog.CorruptSegmentException;
 import io.helenus.commitlog.ReplayOptions;
 import io.helenus.commitlog.ReplayProgress;
+import io.helenus.engine.node.environment.NodeFiles;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
@@ -33,8 +35,8 @@ final class DirectoryParts {
 
     DirectoryParts(NodeOptions options, NodeFiles files) {
         this.files = files;
-        metadata = options.dataDirectory().resolve(NodeMetadata.DIRECTORY);
-        data = options.dataDirectory().resolve(NodeStorage.DIRECTORY);
+        metadata = options.metadataDirectory();
+        data = options.tablesDirectory();
         logs = options.commitLog().directory();
         mayLackLog = options.ignoreCommitLogDamage();
         tables = new TableDirectories(files.storage(), data);

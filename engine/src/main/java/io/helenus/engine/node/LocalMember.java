@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.Release;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;

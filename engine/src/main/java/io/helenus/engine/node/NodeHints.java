@@ -4,6 +4,8 @@ import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.gossip.GossipListener;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
+import io.helenus.engine.node.environment.NodeEnvironment;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.threads.NodeThreads;

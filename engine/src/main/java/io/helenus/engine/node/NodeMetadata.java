@@ -20,13 +20,17 @@ import io.helenus.engine.maintenance.topology.OperationResumer;
 import io.helenus.engine.maintenance.topology.Rebuild;
 import io.helenus.engine.maintenance.topology.TopologyChangeDriver;
 import io.helenus.engine.maintenance.topology.TopologyOperator;
+import io.helenus.engine.node.environment.NodeEnvironment;
+import io.helenus.engine.node.options.ClusterOptions;
+import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.node.service.ServingStop;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
-import io.helenus.engine.server.admin.RebuildRoutes;
-import io.helenus.engine.server.admin.TopologyRoutes;
+import io.helenus.engine.server.admin.routes.RebuildRoutes;
+import io.helenus.engine.server.admin.routes.TopologyRoutes;
 import io.helenus.engine.server.schema.LocalMetadata;
 import io.helenus.engine.storage.metadatalog.JoinMarker;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
@@ -63,8 +67,6 @@ import org.slf4j.LoggerFactory;
 /// Wires the cluster metadata: the metadata log with its threads, and this node's way into the cluster. Any thread; the
 /// methods that wait are for the thread that starts the node.
 final class NodeMetadata implements LocalMetadata, AutoCloseable {
-    /// Where the metadata is, in the data directory.
-    static final String DIRECTORY = "metadata";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeMetadata.class);
     private static final long WAIT_SECONDS = 30; // for the disk, and for the state of a cluster
@@ -127,9 +129,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
         servingStop = new ServingStop(files, this::leaveLog, options.operations().death());
         service.whenForked(servingStop::stopAndBlockRestart);
         restoreGuard =
-                new RestoreGuard(
-                        new RestoreDetector(options.dataDirectory().resolve(DIRECTORY), files),
-                        service);
+                new RestoreGuard(new RestoreDetector(options.metadataDirectory(), files), service);
         announcer = new AddressAnnouncer(service, member::joining, timer, servingStop::stop);
         steps = new TopologyChangeDriver(service, timer, nanoTime, options.cluster().timeouts());
         membership =
@@ -183,8 +183,7 @@ final class NodeMetadata implements LocalMetadata, AutoCloseable {
             List<TableSchema> views)
             throws IOException {
         RandomGenerator random = environment.random();
-        MetadataFiles directory =
-                environment.files().metadata().in(options.dataDirectory().resolve(DIRECTORY));
+        MetadataFiles directory = environment.files().metadata().in(options.metadataDirectory());
         ServingStop.requireUnblocked(directory);
         MetadataLog log = MetadataLog.open(directory, random);
         NodeMetadata made = null;

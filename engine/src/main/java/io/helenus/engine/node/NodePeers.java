@@ -10,6 +10,7 @@ import io.helenus.engine.maintenance.streaming.Transfers;
 import io.helenus.engine.maintenance.topology.RangeMovements;
 import io.helenus.engine.maintenance.topology.ReplicationChangeDriver;
 import io.helenus.engine.maintenance.topology.StreamingServices;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.service.NodeService;
@@ -20,7 +21,7 @@ import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
-import io.helenus.engine.server.admin.StreamRoutes;
+import io.helenus.engine.server.admin.routes.StreamRoutes;
 import io.helenus.engine.server.admin.service.ViewBuildStatus;
 import io.helenus.engine.server.bulkload.StreamSecurity;
 import io.helenus.gossip.Endpoint;
@@ -86,7 +87,7 @@ final class NodePeers implements NodeService {
                         options.cluster(),
                         agreed,
                         opened.environment(),
-                        OpenedNode.metadataDirectory(options),
+                        options.metadataDirectory(),
                         opened.clock()::systemMicros,
                         List.copyOf(allListeners),
                         messages -> {

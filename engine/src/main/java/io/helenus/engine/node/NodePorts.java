@@ -1,6 +1,9 @@
 package io.helenus.engine.node;
 
+import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.monitoring.NodeMonitoring;
+import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.node.service.ClientService;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.threads.NodeLoops;
 import io.helenus.engine.query.RequestHandler;

@@ -8,6 +8,7 @@ import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.PlacementUpdater;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.threads.RequestThreads;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;

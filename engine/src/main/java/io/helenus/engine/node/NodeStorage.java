@@ -9,8 +9,11 @@ import io.helenus.commitlog.ReplayReport;
 import io.helenus.engine.backup.archive.ArchiveDirectory;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.node.backup.NodeArchive;
-import io.helenus.engine.node.backup.NodeLocation;
+import io.helenus.engine.node.environment.NodeEnvironment;
+import io.helenus.engine.node.environment.NodeFiles;
+import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.log.ReplayLog;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.storage.StorageEngine;
@@ -34,8 +37,6 @@ import org.slf4j.LoggerFactory;
 /// Opens the storage engine and the commit log with its two threads. The tables are opened between [#open] and
 /// [#replay]. Used by the thread that starts the node.
 final class NodeStorage {
-    /// Where the tables are, in the data directory.
-    static final String DIRECTORY = "data";
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeStorage.class);
     private static final int REPLAY_LANES_MAX = 8; // one thread reads the log for all of them
@@ -87,7 +88,7 @@ final class NodeStorage {
         StorageEngine engine =
                 new StorageEngine(
                         new StorageOptions(
-                                options.dataDirectory().resolve(DIRECTORY),
+                                options.tablesDirectory(),
                                 options.memtableBytes(),
                                 Math.max(SCAN_BYTES_MIN, options.blockCacheBytes() / SCAN_SHARE)),
                         new StorageEnvironment(

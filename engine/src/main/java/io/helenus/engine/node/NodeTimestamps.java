@@ -1,6 +1,6 @@
 package io.helenus.engine.node;
 
-import io.helenus.engine.query.QueryProcessor;
+import io.helenus.engine.query.processor.QueryProcessor;
 import io.helenus.engine.storage.metadatalog.IssuedTimestamps;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import java.io.IOException;

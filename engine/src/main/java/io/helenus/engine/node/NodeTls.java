@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.messaging.LogLimiter;
 import io.helenus.engine.cluster.messaging.connection.InternodeTls;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.node.environment.NodeEnvironment;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.util.tls.KeyStoreSource;
 import io.helenus.engine.util.tls.PeerVerifier;

@@ -1,6 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.engine.cluster.clock.ClockWatch;
+import io.helenus.engine.node.service.FailureGuard;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.storage.StorageEngine;

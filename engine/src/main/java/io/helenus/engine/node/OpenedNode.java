@@ -9,8 +9,13 @@ import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.maintenance.topology.TableOwnership;
 import io.helenus.engine.node.backup.NodeArchive;
-import io.helenus.engine.node.backup.NodeLocation;
+import io.helenus.engine.node.environment.NodeEnvironment;
+import io.helenus.engine.node.environment.NodeFiles;
+import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.log.StorageLog;
+import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.node.options.OperationsOptions;
+import io.helenus.engine.node.service.FailureGuard;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeParts;
 import io.helenus.engine.node.tables.NodeCatalog;
@@ -18,8 +23,8 @@ import io.helenus.engine.node.tables.NodeVirtualTables;
 import io.helenus.engine.node.threads.ExecutorFactory;
 import io.helenus.engine.node.threads.NodeLoops;
 import io.helenus.engine.node.threads.NodeThreads;
-import io.helenus.engine.query.FunctionDefinitions;
 import io.helenus.engine.query.plan.ViewWhere;
+import io.helenus.engine.query.processor.FunctionDefinitions;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
@@ -109,7 +114,7 @@ record OpenedNode(
         ownership.follow(agreed.service(), compacting.compactions());
         compacting.follow(agreed.service());
         new DirectoryParts(options, files).requireKnown(agreed);
-        MetadataFiles metadataFiles = files.metadata().in(metadataDirectory(options));
+        MetadataFiles metadataFiles = files.metadata().in(options.metadataDirectory());
         NodeTimestamps timestamps =
                 parts.add("latest timestamp", NodeTimestamps.open(metadataFiles, wallMicros));
         SavedStatements prepared =
@@ -288,7 +293,7 @@ record OpenedNode(
         new DirectoryParts(options, files).requireComplete();
         NodeLocation location = files.location();
         if (location != null) {
-            Path log = metadataDirectory(options).resolve(MetadataLog.NAME);
+            Path log = options.metadataDirectory().resolve(MetadataLog.NAME);
             location.start(files.storage(), !files.storage().exists(log));
         }
         if (encryption != null && keyUsage != null) {
@@ -297,9 +302,5 @@ record OpenedNode(
         if (isElsewhere && !isThere) {
             parts.add("commit log directory", DataDirectory.open(logs));
         }
-    }
-
-    static Path metadataDirectory(NodeOptions options) {
-        return options.dataDirectory().resolve(NodeMetadata.DIRECTORY);
     }
 }

@@ -1,7 +1,7 @@
 package io.helenus.engine.node;
 
 import io.helenus.cql.PasswordRedaction;
-import io.helenus.engine.query.QueryProcessor;
+import io.helenus.engine.query.processor.QueryProcessor;
 import io.helenus.engine.schema.system.NodeTables;
 import io.helenus.engine.storage.metadatalog.MetadataFiles;
 import io.helenus.engine.storage.metadatalog.PreparedStatementStore;

@@ -3,6 +3,7 @@ package io.helenus.engine.node;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.NewerVersionException;
+import io.helenus.engine.node.options.OperationsOptions;
 import io.helenus.engine.replication.view.TableViews;
 import io.helenus.engine.schema.FileOptions;
 import io.helenus.engine.schema.KeyspaceSchema;

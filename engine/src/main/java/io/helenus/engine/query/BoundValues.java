@@ -60,7 +60,7 @@ public final class BoundValues {
     }
 
     /// Index of the value with this name, or -1.
-    int indexOf(String name) {
+    public int indexOf(String name) {
         for (int i = 0; i < count; i++) {
             if (name.equals(name(i))) {
                 return i;
@@ -79,7 +79,7 @@ public final class BoundValues {
     }
 
     /// The CRC32C of all values.
-    long checksum() {
+    public long checksum() {
         CRC32C crc = new CRC32C();
         for (int i = 0; i < count; i++) {
             if (lengths[i] > 0) {

@@ -56,16 +56,16 @@ public final class ClientState {
 
     /// Whether to tell the client that its prepared statements depend on the keyspace in use: true once.
     /// Any thread.
-    boolean warnsOfUse() {
+    public boolean warnsOfUse() {
         return !warnedOfUse.get() && warnedOfUse.compareAndSet(false, true);
     }
 
     /// Which statements the client has prepared since they changed. Any thread.
-    RepreparedStatements preparedAnew() {
+    public RepreparedStatements preparedAnew() {
         return preparedAnew;
     }
 
-    StaleValueGuard staleValueGuard() {
+    public StaleValueGuard staleValueGuard() {
         return staleValueGuard;
     }
 

@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 /// all statements. Each slot holds the change that the client knows and, if the client has not prepared the statement
 /// since, the time of the refusal. That takes 8 bytes per slot up to the highest one in use
 /// (`prepared_statements_max`), and nothing for a connection that never executes a changed statement. Any thread.
-final class RepreparedStatements {
+public final class RepreparedStatements {
     /// In this time a client's requests that were under way when it was refused have arrived.
     private static final int ON_THE_WAY_MILLIS = 1000;
 
@@ -19,7 +19,7 @@ final class RepreparedStatements {
     private volatile AtomicLongArray known = new AtomicLongArray(0);
 
     /// Whether the client has prepared the statement at this place since the change.
-    boolean knows(int place, int change) {
+    public boolean knows(int place, int change) {
         AtomicLongArray all = known;
         if (place >= all.length()) {
             return false;
@@ -29,7 +29,7 @@ final class RepreparedStatements {
     }
 
     /// The client has prepared the statement as it was after the change.
-    synchronized void prepared(int place, int change) {
+    public synchronized void prepared(int place, int change) {
         if (place >= known.length() || change(known.get(place)) <= change) {
             set(place, change, 0);
         }
@@ -40,7 +40,8 @@ final class RepreparedStatements {
     /// knowing once what they sent before has arrived.
     ///
     /// @param preparedSince whether anybody has prepared the statement since the change
-    synchronized boolean refuses(int place, int change, boolean preparedSince, long nowMillis) {
+    public synchronized boolean refuses(
+            int place, int change, boolean preparedSince, long nowMillis) {
         int now = (int) nowMillis | 1; // 0 is for never
         long value = place < known.length() ? known.get(place) : 0;
         if (change(value) < change) {

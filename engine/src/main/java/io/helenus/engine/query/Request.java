@@ -2,8 +2,6 @@ package io.helenus.engine.query;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.query.guardrails.GuardrailCheck;
-import io.helenus.engine.query.sharing.SharedRead;
-import io.helenus.engine.query.sharing.SharedReads;
 import io.helenus.engine.replication.read.AsyncRead;
 import io.helenus.engine.replication.request.RequestDeadline;
 import io.helenus.engine.udf.RequestCalls;
@@ -94,7 +92,7 @@ public final class Request {
     public boolean tracing;
 
     /// It is traced although the client did not ask for it.
-    boolean isSampled;
+    public boolean isSampled;
 
     public BoundValues values = new BoundValues();
     public ClientState client = new ClientState("");
@@ -106,7 +104,7 @@ public final class Request {
     private @Nullable List<String> warnings;
 
     /// Those of user-defined functions.
-    final RequestCalls functionCalls = new RequestCalls(this::warn);
+    public final RequestCalls functionCalls = new RequestCalls(this::warn);
 
     /// Set by the execution.
     private @Nullable UUID tracingId;

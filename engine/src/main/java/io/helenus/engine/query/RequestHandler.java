@@ -3,8 +3,6 @@ package io.helenus.engine.query;
 import io.helenus.cql.CqlParser;
 import io.helenus.cql.ast.CqlStatement;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.prefetch.PrefetchQueue;
-import io.helenus.engine.query.prefetch.PrefetchTarget;
 import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;

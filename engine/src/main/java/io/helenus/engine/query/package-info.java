@@ -1,12 +1,17 @@
-/// The query layer: binds statements to the schema, plans them and executes them. The transport passes in a
-/// [io.helenus.engine.query.Request] and a writer for the result body; this package does not use sockets.
+/// The query layer, which binds statements to the schema, plans them and executes them. This package is its interface:
+/// a server passes a `Request` and a writer for the result body to a `RequestHandler`. It also has the state of a
+/// connection (`ClientState`) and of an event loop (`SharedReads`, `PrefetchQueue`).
 ///
-/// [io.helenus.engine.query.QueryProcessor] dispatches: `StatementBinder` or `Preparation` binds the statement,
-/// `RequestAdmission` admits it, and `ReadExecution`, `SchemaExecution` or the package `write` executes it.
+/// | step | packages |
+/// |---|---|
+/// | dispatch, admission, prepared statements | `processor` |
+/// | binding to the schema | `statement`; `plan` for `WHERE`, `select` and `modification` for the rest |
+/// | execution | `execution` for reads, `write` for writes, `transaction`, `changefeed` |
+/// | expressions | `selector`, `term`, `function`, `value` |
 ///
-/// A request runs on the calling thread: an event loop, a reader thread or a thread of an embedding application. If
-/// it needs I/O on a thread that must not block, it reports that without having changed anything, and the caller
-/// runs it again on a thread that may block.
+/// A request runs on the calling thread: an event loop, a reader thread or a thread of an embedding application. If it
+/// needs I/O on a thread that must not block, it reports that without having changed anything, and the caller runs it
+/// again on a thread that may block.
 @NullMarked
 package io.helenus.engine.query;
 

@@ -4,7 +4,6 @@
 /// |---|---|
 /// | `Coordinator` | routes writes, reads, counter updates, lightweight transactions (LWTs) and truncations |
 /// | `CoordinatorComponents` | creates and connects those protocols |
-/// | `ConsistencyLevel` | the consistency levels of the native protocol |
 /// | `CursorWriter` | applies a bulk-loaded SSTable as mutations, for a table with materialized views |
 /// | `ChangeEvents` | records a truncation or a load in a change feed |
 /// | `DecommissionHandover` | drains this node's batchlog and hints before it leaves the cluster |

@@ -2,8 +2,8 @@ package io.helenus.engine.schema;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.TypeSize;
 import io.helenus.engine.types.UserType;
+import io.helenus.engine.types.definition.TypeSize;
 import java.util.function.Supplier;
 
 /// Limits the expanded size of the types that one statement names or changes. Stored schema is never checked, so

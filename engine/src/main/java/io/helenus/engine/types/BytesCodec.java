@@ -1,6 +1,5 @@
 package io.helenus.engine.types;
 
-import io.helenus.engine.types.text.InetText;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.HexFormat;
 

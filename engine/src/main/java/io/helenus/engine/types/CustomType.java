@@ -1,7 +1,5 @@
 package io.helenus.engine.types;
 
-import io.helenus.engine.types.text.CompositeText;
-import io.helenus.engine.types.text.Literals;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

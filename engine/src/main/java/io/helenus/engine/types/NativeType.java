@@ -1,6 +1,5 @@
 package io.helenus.engine.types;
 
-import io.helenus.engine.types.text.Literals;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;

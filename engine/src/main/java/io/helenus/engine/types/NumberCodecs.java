@@ -1,6 +1,5 @@
 package io.helenus.engine.types;
 
-import io.helenus.engine.types.text.TimeText;
 import io.helenus.sstable.model.ByteWriter;
 
 /// Codecs of numbers and times of a fixed width.

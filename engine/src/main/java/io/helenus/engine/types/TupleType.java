@@ -1,6 +1,5 @@
 package io.helenus.engine.types;
 
-import io.helenus.engine.types.text.TupleText;
 import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;

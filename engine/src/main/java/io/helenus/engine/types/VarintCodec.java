@@ -13,7 +13,7 @@ import java.math.BigInteger;
 /// | `01`–`7F` | a negative number of `80` − n bytes |
 /// | `80`–`FE` | a number ≥ 0 of n − `7F` bytes |
 /// | `FF` | length, a number ≥ 0 of 128 bytes or more |
-final class VarintCodec extends ValueCodec {
+public final class VarintCodec extends ValueCodec {
     private static final int SHORT_BYTES_MAX = 0x7f;
 
     @Override
@@ -68,7 +68,7 @@ final class VarintCodec extends ValueCodec {
     }
 
     /// Leading bytes that only repeat the sign.
-    static int padding(byte[] value, int offset, int length) {
+    public static int padding(byte[] value, int offset, int length) {
         int i = offset;
         int last = offset + length - 1;
         while (i < last && value[i] == value[i + 1] >> Byte.SIZE - 1) {

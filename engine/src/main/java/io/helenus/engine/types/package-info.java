@@ -5,7 +5,7 @@
 /// [io.helenus.engine.types.CqlType] is the entry point. Values are slices of bytes as clients send them (protocol
 /// v3 and later); nothing is turned into objects to be compared or stored.
 ///
-/// A bound value goes through `validate`, then, where [io.helenus.engine.types.NormalForm] is needed for its type,
+/// A bound value goes through `validate`, then, where [io.helenus.engine.types.value.NormalForm] is needed for its type,
 /// into the form in which it is stored. [io.helenus.engine.types.Elements] iterates over the elements of a value,
 /// [io.helenus.engine.types.ElementWriter] packs them.
 ///

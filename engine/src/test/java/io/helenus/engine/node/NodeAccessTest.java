@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.server.transport.TransportOptions;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

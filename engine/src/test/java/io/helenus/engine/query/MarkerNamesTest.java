@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
 import io.helenus.engine.query.RequestHandler.Prepared;
+import io.helenus.engine.query.processor.PreparedId;
 import io.helenus.engine.query.result.ResultKind;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;

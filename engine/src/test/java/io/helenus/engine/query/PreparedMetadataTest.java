@@ -10,6 +10,7 @@ import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.RequestHandler.Prepared;
+import io.helenus.engine.query.processor.PreparedId;
 import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
 import io.helenus.engine.storage.metadatalog.PreparedStatementStore;
 import io.helenus.sstable.model.ByteWriter;

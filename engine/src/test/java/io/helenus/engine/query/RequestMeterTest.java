@@ -2,6 +2,7 @@ package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.query.execution.RequestMeter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -2,7 +2,8 @@ package io.helenus.engine.query;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.helenus.engine.types.TimeUuid;
+import io.helenus.engine.query.processor.TraceTables;
+import io.helenus.engine.types.value.TimeUuid;
 import org.junit.jupiter.api.Test;
 
 class TraceEventIdsTest {

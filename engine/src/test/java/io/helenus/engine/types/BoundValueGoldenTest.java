@@ -3,6 +3,7 @@ package io.helenus.engine.types;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.types.value.NormalForm;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;

@@ -3,6 +3,7 @@ package io.helenus.engine.types;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.helenus.engine.types.definition.TypeParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,7 @@
 package io.helenus.engine.types;
 
+import io.helenus.engine.types.definition.TypeParser;
+import io.helenus.engine.types.value.NormalForm;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.io.InputStream;

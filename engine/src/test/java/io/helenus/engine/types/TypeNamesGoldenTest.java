@@ -2,6 +2,7 @@ package io.helenus.engine.types;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.types.definition.TypeChecks;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.helenus.shell.completion;
 
 import io.helenus.cql.CqlWords;
-import io.helenus.shell.ShellEnvironment;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.execution.HelpTexts;
+import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.shell.syntax.CommandParser;
 import io.helenus.shell.syntax.StatementLineParser;
 import java.io.IOException;

@@ -1,8 +1,6 @@
 package io.helenus.shell.execution;
 
 import com.datastax.oss.driver.api.core.ConsistencyLevel;
-import io.helenus.shell.ShellEnvironment;
-import io.helenus.shell.ShellOptions;
 import io.helenus.shell.client.ClientFactory.Target;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.ClientHolder.ServerInfo;
@@ -11,6 +9,8 @@ import io.helenus.shell.client.SchemaNames;
 import io.helenus.shell.client.ShellVersion;
 import io.helenus.shell.format.NameColumns;
 import io.helenus.shell.format.Paint;
+import io.helenus.shell.options.ShellEnvironment;
+import io.helenus.shell.options.ShellOptions;
 import io.helenus.shell.syntax.Command;
 import io.helenus.shell.syntax.CommandException;
 import io.helenus.shell.text.TextFiles;

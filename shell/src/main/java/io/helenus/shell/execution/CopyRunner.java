@@ -1,12 +1,12 @@
 package io.helenus.shell.execution;
 
-import io.helenus.shell.Cqlshrc;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.DriverErrors;
 import io.helenus.shell.copy.CopyConsole;
 import io.helenus.shell.copy.CopyOption;
 import io.helenus.shell.copy.CopyRequest;
 import io.helenus.shell.copy.TableCopier;
+import io.helenus.shell.options.Cqlshrc;
 import io.helenus.shell.syntax.Command.Copy;
 import io.helenus.shell.syntax.CommandException;
 import io.helenus.shell.text.TextFiles;

@@ -1,7 +1,6 @@
 package io.helenus.shell.execution;
 
 import com.datastax.oss.driver.api.core.type.DataTypes;
-import io.helenus.shell.ShellEnvironment.Pause;
 import io.helenus.shell.client.Cells;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlClient.Page;
@@ -10,6 +9,7 @@ import io.helenus.shell.format.FormattedText;
 import io.helenus.shell.format.Paint;
 import io.helenus.shell.format.TableFormatter;
 import io.helenus.shell.format.ValueFormatter;
+import io.helenus.shell.options.ShellEnvironment.Pause;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;

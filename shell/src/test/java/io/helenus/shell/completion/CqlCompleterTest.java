@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.FakeClient;
-import io.helenus.shell.ShellEnvironment;
 import io.helenus.shell.client.ClientFactory;
 import io.helenus.shell.client.ClientHolder;
 import io.helenus.shell.client.CqlClient.Request;
 import io.helenus.shell.client.SchemaNames;
+import io.helenus.shell.options.ShellEnvironment;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -36,6 +36,9 @@ abstract class InjectedWorld {
                     "io.helenus.engine", // the embeddable entry point
                     "io.helenus.engine.node",
                     "io.helenus.engine.node.backup",
+                    "io.helenus.engine.node.environment",
+                    "io.helenus.engine.node.options",
+                    "io.helenus.engine.node.service",
                     "io.helenus.engine.node.monitoring",
                     "io.helenus.engine.node.tables",
                     "io.helenus.engine.node.threads",

@@ -2,9 +2,9 @@ package io.helenus.test.cluster;
 
 import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
-import io.helenus.engine.node.ClusterOptions;
 import io.helenus.engine.node.Node;
-import io.helenus.engine.node.NodeOptions;
+import io.helenus.engine.node.options.ClusterOptions;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.test.node.TestNode;

@@ -2,9 +2,9 @@ package io.helenus.test.crash;
 
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.engine.node.Node;
-import io.helenus.engine.node.NodeFiles;
-import io.helenus.engine.node.NodeOptions;
-import io.helenus.engine.node.OperationsOptions;
+import io.helenus.engine.node.environment.NodeFiles;
+import io.helenus.engine.node.options.NodeOptions;
+import io.helenus.engine.node.options.OperationsOptions;
 import io.helenus.test.node.TestNode;
 import java.io.IOException;
 import java.net.InetAddress;

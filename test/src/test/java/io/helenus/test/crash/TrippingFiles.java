@@ -2,7 +2,7 @@ package io.helenus.test.crash;
 
 import io.helenus.commitlog.files.LogFile;
 import io.helenus.commitlog.files.LogFiles;
-import io.helenus.engine.node.NodeFiles;
+import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.storage.files.StorageFiles;
 import io.helenus.sstable.file.BlockFile;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.helenus.test.node;
 import io.helenus.commitlog.CommitLogOptions;
 import io.helenus.commitlog.SyncMode;
 import io.helenus.engine.node.Node;
-import io.helenus.engine.node.NodeOptions;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.server.transport.TransportOptions;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;

@@ -10,7 +10,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.helenus.engine.cluster.placement;
 
+import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.ring.Member;
 
@@ -102,5 +103,10 @@ public final class ReplicaNode {
     @Override
     public String toString() {
         return member.toString();
+    }
+
+    /// Whether this replica's response counts towards a consistency level.
+    public boolean countsFor(ConsistencyLevel level) {
+        return isInLocalDatacenter() || !level.isLocal();
     }
 }

@@ -82,7 +82,7 @@ public final class ReplicaSet {
     int alive(ConsistencyLevel level) {
         int alive = 0;
         for (ReplicaNode node : natural) {
-            alive += node.isUp() && level.counts(node) ? 1 : 0;
+            alive += node.isUp() && node.countsFor(level) ? 1 : 0;
         }
         return alive;
     }
@@ -91,7 +91,7 @@ public final class ReplicaSet {
     public int pending(ConsistencyLevel level) {
         int count = 0;
         for (ReplicaNode node : pending) {
-            count += level.counts(node) ? 1 : 0;
+            count += node.countsFor(level) ? 1 : 0;
         }
         return count;
     }
@@ -100,7 +100,7 @@ public final class ReplicaSet {
     int writes(ConsistencyLevel level) {
         int count = 0;
         for (int i = 0; i < writes(); i++) {
-            count += level.counts(write(i)) ? 1 : 0;
+            count += write(i).countsFor(level) ? 1 : 0;
         }
         return count;
     }
@@ -113,7 +113,7 @@ public final class ReplicaSet {
     int alivePending(ConsistencyLevel level) {
         int alive = 0;
         for (ReplicaNode node : pending) {
-            alive += node.isUp() && level.counts(node) ? 1 : 0;
+            alive += node.isUp() && node.countsFor(level) ? 1 : 0;
         }
         return alive;
     }

@@ -41,7 +41,7 @@ public final class SloppyQuorumSubstitutes {
     int count(ConsistencyLevel level) {
         int count = 0;
         for (ReplicaNode replica : byReplica.keySet()) {
-            count += level.counts(replica) ? 1 : 0;
+            count += replica.countsFor(level) ? 1 : 0;
         }
         return count;
     }

@@ -9,6 +9,8 @@ import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.config.Settings;
+import io.helenus.engine.node.environment.LocationMonitor;
+import io.helenus.engine.node.environment.NodeLocation;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.threads.NodeThreads;

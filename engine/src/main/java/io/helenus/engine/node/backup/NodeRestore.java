@@ -6,7 +6,7 @@ import io.helenus.engine.backup.restore.RestoreService;
 import io.helenus.engine.backup.restore.cluster.RecoveryRoutes;
 import io.helenus.engine.backup.restore.cluster.SourceProbe;
 import io.helenus.engine.cluster.messaging.Messenger;
-import io.helenus.engine.node.NodeFiles;
+import io.helenus.engine.node.environment.NodeFiles;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.threads.NodeThreads;

@@ -4,6 +4,8 @@ import io.helenus.engine.backup.archive.format.ArchiveStore;
 import io.helenus.engine.backup.archive.read.ArchiveParts;
 import io.helenus.engine.backup.objects.SSTableObjects;
 import io.helenus.engine.backup.restore.RestoreLocation;
+import io.helenus.engine.node.environment.NodeLocation;
+import io.helenus.engine.node.environment.ObjectStores;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.encryption.EncryptedBytes;
 import io.helenus.engine.storage.encryption.EncryptedStorageFiles;

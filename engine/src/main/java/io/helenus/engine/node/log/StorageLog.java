@@ -1,6 +1,6 @@
 package io.helenus.engine.node.log;
 
-import io.helenus.engine.node.FailureGuard;
+import io.helenus.engine.node.service.FailureGuard;
 import io.helenus.engine.storage.SSTable;
 import io.helenus.engine.storage.StorageListener;
 import io.helenus.engine.storage.TableName;

@@ -14,7 +14,7 @@ import io.helenus.engine.replication.sync.RepairTopology;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
-import io.helenus.engine.server.admin.RepairRoutes;
+import io.helenus.engine.server.admin.routes.RepairRoutes;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 

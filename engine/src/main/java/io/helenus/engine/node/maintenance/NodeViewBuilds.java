@@ -10,7 +10,7 @@ import io.helenus.engine.query.Tables;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.server.admin.AdminRoute;
 import io.helenus.engine.server.admin.NodeControl;
-import io.helenus.engine.server.admin.ViewCheckRoutes;
+import io.helenus.engine.server.admin.routes.ViewCheckRoutes;
 import io.helenus.engine.server.admin.service.ViewBuildStatus;
 import io.helenus.engine.server.admin.service.ViewCheckService;
 import io.helenus.engine.storage.metadatalog.ViewBuildStore;

@@ -1,6 +1,6 @@
 package io.helenus.engine.node.monitoring;
 
-import io.helenus.engine.node.NodeOptions;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.server.monitoring.MetricsOptions;
 import io.helenus.engine.server.monitoring.MetricsServer;

@@ -1,6 +1,6 @@
 package io.helenus.engine.node.monitoring;
 
-import io.helenus.engine.node.ClientService;
+import io.helenus.engine.node.service.ClientService;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.node.service.NodeService;
 import io.helenus.engine.node.tables.MetricRows;

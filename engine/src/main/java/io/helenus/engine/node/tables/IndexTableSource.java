@@ -14,7 +14,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.index.TableIndexes;
 import io.helenus.engine.storage.index.format.ColumnIndex;
-import io.helenus.engine.types.TimeUuid;
+import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.sstable.file.SSTableMetadata;
 import io.helenus.sstable.file.SSTableReader;
 import io.helenus.sstable.model.RowKeys;

@@ -1,6 +1,6 @@
 package io.helenus.engine.node.tables;
 
-import io.helenus.engine.node.NodeOptions;
+import io.helenus.engine.node.options.NodeOptions;
 import io.helenus.engine.node.service.NodeContext;
 import io.helenus.engine.schema.system.EstimateTables;
 import io.helenus.engine.schema.system.NodeInfo;

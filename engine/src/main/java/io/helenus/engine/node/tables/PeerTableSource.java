@@ -11,7 +11,7 @@ import io.helenus.engine.schema.system.GossipTable;
 import io.helenus.engine.schema.system.InternodeTables;
 import io.helenus.engine.schema.system.InternodeTables.Count;
 import io.helenus.engine.schema.system.VirtualTable;
-import io.helenus.engine.server.admin.GossipStates;
+import io.helenus.engine.server.admin.routes.GossipStates;
 import io.helenus.engine.server.admin.service.Internode;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;

@@ -1,7 +1,7 @@
 package io.helenus.engine.node.tables;
 
 import io.helenus.engine.compaction.Compactions;
-import io.helenus.engine.node.ClientService;
+import io.helenus.engine.node.service.ClientService;
 import io.helenus.engine.node.threads.NodeThreads;
 import io.helenus.engine.replication.hints.Hints;
 import io.helenus.engine.schema.system.NodeViews;

@@ -18,7 +18,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.MapType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -13,7 +13,7 @@ import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.cluster.auth.ServiceLevel;
 import io.helenus.engine.query.result.ResultMetadata;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.changefeed;
 
-import io.helenus.engine.query.plan.PartitionKeys;
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.plan.Spellings;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;

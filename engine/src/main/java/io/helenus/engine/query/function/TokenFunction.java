@@ -1,6 +1,6 @@
 package io.helenus.engine.query.function;
 
-import io.helenus.engine.query.plan.PartitionKeys;
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;

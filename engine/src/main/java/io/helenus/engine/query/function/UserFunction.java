@@ -8,7 +8,7 @@ import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ddl.FunctionSupport;
 import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.NormalForm;
+import io.helenus.engine.types.value.NormalForm;
 import io.helenus.engine.udf.AggregateState;
 import io.helenus.engine.udf.CompiledFunction;
 import io.helenus.engine.udf.FunctionRuntime;

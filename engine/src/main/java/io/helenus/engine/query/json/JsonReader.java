@@ -1,7 +1,7 @@
 package io.helenus.engine.query.json;
 
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.term.Values;
+import io.helenus.engine.query.value.Values;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.ListType;

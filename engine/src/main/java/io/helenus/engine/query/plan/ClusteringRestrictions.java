@@ -1,5 +1,6 @@
 package io.helenus.engine.query.plan;
 
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.plan.Restriction.Bound;
 import io.helenus.engine.query.plan.Restriction.Containing;
 import io.helenus.engine.query.plan.Restriction.Equal;
@@ -82,7 +83,7 @@ public final class ClusteringRestrictions {
                 && (steps.isEmpty() || !(steps.getLast() instanceof Interval));
     }
 
-    boolean hasIn() {
+    public boolean hasIn() {
         return steps.stream().anyMatch(step -> step instanceof In || step instanceof InTuples);
     }
 
@@ -98,7 +99,7 @@ public final class ClusteringRestrictions {
     /// As [#writePrefix].
     ///
     /// @return how many bytes the values have
-    int writeMeasured(Evaluation evaluation, Slice scratch, ByteWriter out) {
+    public int writeMeasured(Evaluation evaluation, Slice scratch, ByteWriter out) {
         int bytes = 0;
         for (int i = 0; i < equalTerms.length; i++) {
             ColumnSchema column = columns.get(i);
@@ -131,7 +132,7 @@ public final class ClusteringRestrictions {
 
     /// The rows of a statement that gives all clustering columns: their values, in order and without
     /// duplicates, the first as it is spelled.
-    List<byte[][]> rows(Evaluation evaluation) {
+    public List<byte[][]> rows(Evaluation evaluation) {
         Slice scratch = new Slice();
         List<byte[][]> rows = new ArrayList<>();
         rows.add(new byte[0][]);
@@ -178,7 +179,7 @@ public final class ClusteringRestrictions {
     /// Writes the position of one of [#rows], without an end, and its spelling.
     ///
     /// @return whether the key alone gives its values back
-    boolean writeRow(byte[][] row, ByteWriter key, ByteWriter spelling) {
+    public boolean writeRow(byte[][] row, ByteWriter key, ByteWriter spelling) {
         boolean canonical = true;
         int bytes = 0;
         for (int i = 0; i < row.length; i++) {
@@ -197,7 +198,7 @@ public final class ClusteringRestrictions {
     /// Writes the values that the leading columns are given, see [Spellings].
     ///
     /// @return whether the key alone gives all of them back
-    boolean writeSpelling(Evaluation evaluation, Slice scratch, ByteWriter out) {
+    public boolean writeSpelling(Evaluation evaluation, Slice scratch, ByteWriter out) {
         boolean canonical = true;
         for (int i = 0; i < equalTerms.length; i++) {
             ColumnSchema column = columns.get(i);
@@ -282,7 +283,7 @@ public final class ClusteringRestrictions {
     }
 
     /// The same for a deletion, which has no null in its conditions.
-    List<PositionRange> deletedRanges(Evaluation evaluation) {
+    public List<PositionRange> deletedRanges(Evaluation evaluation) {
         return ranges(evaluation, false);
     }
 

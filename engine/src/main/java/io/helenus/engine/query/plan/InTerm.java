@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /// The values of an IN: a term for each, or one marker for the whole list.
 ///
 /// @param type of each value
-record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm list) {
+public record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm list) {
     /// How much larger small elements are as arrays in a list than in the bound value.
     private static final int SPLIT_FACTOR = 4;
 
@@ -87,7 +87,7 @@ record InTerm(CqlType type, List<ValueTerm> each, @Nullable ValueTerm list) {
 
     /// The elements of the list that was bound. Drivers write a null among them as zero bytes, if that is no value of
     /// the type.
-    List<byte @Nullable []> split(Slice bound) {
+    public List<byte @Nullable []> split(Slice bound) {
         Charge.memory((long) SPLIT_FACTOR * bound.length(), "the values of IN");
         List<byte @Nullable []> values = new ArrayList<>();
         var elements = new Elements().wrapCollection(bound.array(), bound.offset(), bound.length());

@@ -10,7 +10,7 @@ import java.util.List;
 
 /// Rejects values that are too large to index, as Apache Cassandra does, because a table with such values could not be
 /// migrated to Cassandra. Storage-attached and SASI indexes accept any size. Stateless.
-final class IndexedSizes {
+public final class IndexedSizes {
     private static final int BYTES_MAX = 65_535;
 
     private IndexedSizes() {}
@@ -18,7 +18,7 @@ final class IndexedSizes {
     /// Looks at a mutation of the table if what a statement adds is large enough for such a value.
     ///
     /// @param before its length without that
-    static void check(TableSchema table, MutationWriter mutation, int before) {
+    public static void check(TableSchema table, MutationWriter mutation, int before) {
         if (mutation.length() - before < BYTES_MAX || table.indexes().isEmpty()) {
             return;
         }

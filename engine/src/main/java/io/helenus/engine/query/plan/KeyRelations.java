@@ -19,10 +19,10 @@ import java.util.Set;
 /// @param relations those on the key
 /// @param given columns of the key that are restricted
 /// @param others names of other columns
-record KeyRelations(
+public record KeyRelations(
         TableSchema table, List<Relation> relations, Set<String> given, List<String> others) {
     /// @param kind `UPDATE` or `DELETE`
-    static KeyRelations of(
+    public static KeyRelations of(
             TableSchema table, TermBinder binder, List<Relation> relations, String kind) {
         IndexExpressions.refuseInWrites(relations);
         KeyRelations keys =
@@ -89,7 +89,7 @@ record KeyRelations(
         }
     }
 
-    static void requirePartitionKey(TableSchema table, Set<String> given) {
+    public static void requirePartitionKey(TableSchema table, Set<String> given) {
         List<String> missing = missing(table.partitionKey(), given);
         if (!missing.isEmpty()) {
             throw CqlException.invalid(
@@ -97,19 +97,19 @@ record KeyRelations(
         }
     }
 
-    static List<String> missing(List<ColumnSchema> columns, Set<String> given) {
+    public static List<String> missing(List<ColumnSchema> columns, Set<String> given) {
         return columns.stream()
                 .map(ColumnSchema::name)
                 .filter(name -> !given.contains(name))
                 .toList();
     }
 
-    boolean hasClustering() {
+    public boolean hasClustering() {
         return table.clustering().stream().anyMatch(column -> given.contains(column.name()));
     }
 
     /// Whether clustering columns are bounded instead of given.
-    boolean hasSlice() {
+    public boolean hasSlice() {
         for (Relation relation : relations) {
             if (relation instanceof Relation.Compare compare && isSlice(compare.operator())
                     || relation instanceof Relation.CompareTuple tuple
@@ -127,7 +127,7 @@ record KeyRelations(
         };
     }
 
-    void requireNoOthers() {
+    public void requireNoOthers() {
         if (!others.isEmpty()) {
             throw CqlException.invalid(
                     "Non PRIMARY KEY columns found in where clause: %s "

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The edits that a statement has made so far to the lists of one row: `SET l = l + [3], l[2] = 4` changes the element
 /// that it has just appended.
-final class ListEdits {
+public final class ListEdits {
     private static final int EDIT_BYTES = 96;
 
     private static final class Edit {
@@ -42,7 +42,7 @@ final class ListEdits {
     private final Map<Integer, List<StoredValues.Element>> storedLists = new HashMap<>();
 
     /// @param length of the value; less than zero deletes the element
-    void put(ColumnSchema column, ByteWriter path, byte[] value, int offset, int length) {
+    public void put(ColumnSchema column, ByteWriter path, byte[] value, int offset, int length) {
         Charge.memory(EDIT_BYTES + Math.max(0, length), "list elements");
         byte[] written = length < 0 ? null : Arrays.copyOfRange(value, offset, offset + length);
         edits.computeIfAbsent(column.id(), _ -> new TreeMap<>(Arrays::compareUnsigned))
@@ -50,7 +50,7 @@ final class ListEdits {
     }
 
     /// The elements of the list as they are with the edits.
-    List<StoredValues.Element> over(
+    public List<StoredValues.Element> over(
             ColumnSchema column, Supplier<List<StoredValues.Element>> read) {
         List<StoredValues.Element> stored =
                 storedLists.computeIfAbsent(column.id(), _ -> read.get());

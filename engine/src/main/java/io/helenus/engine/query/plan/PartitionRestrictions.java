@@ -1,6 +1,7 @@
 package io.helenus.engine.query.plan;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;

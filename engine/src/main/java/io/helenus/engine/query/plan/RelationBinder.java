@@ -25,7 +25,7 @@ import java.util.List;
 
 /// Binds single relations of a WHERE clause to the columns and types of their table, with Apache Cassandra's rules and
 /// error texts.
-final class RelationBinder {
+public final class RelationBinder {
     private final TableSchema table;
     private final TermBinder binder;
     private final List<ColumnIndex> indexes;
@@ -145,7 +145,7 @@ final class RelationBinder {
     }
 
     /// What errors call types like this one.
-    static String kinds(CqlType type) {
+    public static String kinds(CqlType type) {
         return switch (type) {
             case UserType _ -> "UDTs";
             case TupleType _ -> "tuples";

@@ -27,7 +27,7 @@ public final class Spellings {
         return at;
     }
 
-    static boolean mayBeNeeded(List<ColumnSchema> clustering) {
+    public static boolean mayBeNeeded(List<ColumnSchema> clustering) {
         for (ColumnSchema column : clustering) {
             if (!isAlwaysCanonical(column.type())) {
                 return true;

@@ -132,7 +132,7 @@ public final class WhereAnalyzer {
         return column;
     }
 
-    static ColumnSpec spec(TableSchema table, ColumnSchema column) {
+    public static ColumnSpec spec(TableSchema table, ColumnSchema column) {
         return new ColumnSpec(table.keyspace(), table.name(), column.name(), column.type());
     }
 

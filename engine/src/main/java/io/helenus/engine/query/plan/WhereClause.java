@@ -33,7 +33,7 @@ public record WhereClause(
     }
 
     /// The same for rows that do without the clustering columns that are not restricted.
-    WhereClause withAbsentClustering() {
+    public WhereClause withAbsentClustering() {
         return new WhereClause(
                 partitions,
                 clustering.withAbsentRest(),

@@ -25,7 +25,7 @@ public final class Workspace {
     public final ByteWriter path = Charge.writer(64, "a value");
 
     /// What `path` was made of, if it does not give that back; else empty.
-    final ByteWriter pathSpelling = Charge.writer(64, "a value");
+    public final ByteWriter pathSpelling = Charge.writer(64, "a value");
 
     public final ByteWriter spelling = Charge.writer(64, "a value");
     public final RowWriter row = new RowWriter();
@@ -41,7 +41,7 @@ public final class Workspace {
     public @Nullable StoredValues stored;
 
     /// Set while a statement that does several things to a list writes a row.
-    @Nullable ListEdits listEdits;
+    public @Nullable ListEdits listEdits;
 
     /// The first large value is accounted for already, and a write of the largest size must fit the limit of a small heap.
     /// Further ones may be copies of it. Half is charged, because one small cell after it doubles the buffer.
@@ -51,7 +51,7 @@ public final class Workspace {
         }
     }
 
-    StoredValues stored() {
+    public StoredValues stored() {
         if (stored == null) {
             throw new IllegalStateException("Nobody reads what is stored");
         }

@@ -1,5 +1,5 @@
-/// Query plans: statements bound to a schema. A plan defines which keys a WHERE clause selects, what a modification
-/// writes and what a SELECT reads. Plans are immutable and shared by all executions of a statement; they are
+/// Plans of WHERE clauses, which define the keys and rows that a SELECT, an UPDATE, a DELETE or a materialized view
+/// selects. Plans are immutable and shared by all executions of a statement; they are
 /// rebuilt when their table's schema changes.
 ///
 /// The relations of a WHERE clause become a pool of restrictions, each on one or more columns. Each part of the

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.query.plan.PartitionKeys;
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.query.selector.Selector;
 import io.helenus.engine.schema.ColumnSchema;

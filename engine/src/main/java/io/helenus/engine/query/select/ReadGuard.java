@@ -2,8 +2,8 @@ package io.helenus.engine.query.select;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.Request;
-import io.helenus.engine.query.plan.PartitionKeys;
 import io.helenus.engine.query.selector.FetchedColumns;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.SchemaNames;

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.query.plan.PartitionKeys;
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.plan.Spellings;
 import io.helenus.engine.query.selector.CellTimes;
 import io.helenus.engine.query.selector.FetchedColumns;

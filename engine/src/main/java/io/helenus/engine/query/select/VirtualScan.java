@@ -1,6 +1,6 @@
 package io.helenus.engine.query.select;
 
-import io.helenus.engine.query.plan.PartitionKeys;
+import io.helenus.engine.query.PartitionKeys;
 import io.helenus.engine.query.plan.PartitionRestrictions;
 import io.helenus.engine.query.plan.RowFilter;
 import io.helenus.engine.query.plan.Workspace;

@@ -2,9 +2,9 @@ package io.helenus.engine.query.selector;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.function.ScalarFunction;
-import io.helenus.engine.query.term.Values;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.query.value.Values;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.SetType;

@@ -3,6 +3,7 @@ package io.helenus.engine.query.term;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.query.value.Values;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;

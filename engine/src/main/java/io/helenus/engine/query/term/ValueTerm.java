@@ -2,8 +2,9 @@ package io.helenus.engine.query.term;
 
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.query.value.Values;
 import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.NormalForm;
+import io.helenus.engine.types.value.NormalForm;
 import org.jspecify.annotations.Nullable;
 
 /// A value of a statement, ready to be evaluated. Immutable.

@@ -7,7 +7,7 @@ import io.helenus.engine.query.access.TimeoutValue;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.term.TermBinder;
 import io.helenus.engine.query.term.ValueTerm;
-import io.helenus.engine.query.term.Values;
+import io.helenus.engine.query.value.Values;
 import io.helenus.engine.types.CqlDuration;
 import io.helenus.engine.types.NativeType;
 import java.util.Objects;

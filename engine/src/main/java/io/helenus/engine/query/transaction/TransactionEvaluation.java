@@ -2,13 +2,13 @@ package io.helenus.engine.query.transaction;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
-import io.helenus.engine.query.MutationCollector;
 import io.helenus.engine.query.Request;
-import io.helenus.engine.query.StoredValueReader;
+import io.helenus.engine.query.modification.MutationCollector;
+import io.helenus.engine.query.modification.StoredValueReader;
+import io.helenus.engine.query.modification.WriteTimes;
 import io.helenus.engine.query.plan.StoredValues;
 import io.helenus.engine.query.plan.WhereClause;
 import io.helenus.engine.query.plan.Workspace;
-import io.helenus.engine.query.plan.WriteTimes;
 import io.helenus.engine.query.select.SelectExecution;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.transaction.Participants.Partition;

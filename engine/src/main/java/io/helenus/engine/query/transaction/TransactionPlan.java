@@ -1,7 +1,7 @@
 package io.helenus.engine.query.transaction;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
-import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.modification.ModificationPlan;
 import io.helenus.engine.query.result.ResultMetadata;
 import io.helenus.engine.query.select.SelectPlan;
 import io.helenus.engine.query.term.ValueTerm;

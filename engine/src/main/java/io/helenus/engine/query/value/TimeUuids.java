@@ -1,7 +1,7 @@
 package io.helenus.engine.query.value;
 
 import io.helenus.engine.cluster.clock.IssuedTimes;
-import io.helenus.engine.types.TimeUuid;
+import io.helenus.engine.types.value.TimeUuid;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;

@@ -4,20 +4,20 @@ import io.helenus.engine.cluster.clock.WriteClock;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.BatchKinds;
-import io.helenus.engine.query.BatchPart;
 import io.helenus.engine.query.BoundValues;
-import io.helenus.engine.query.MutationCollector;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.BatchKind;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
-import io.helenus.engine.query.RequestMeter;
-import io.helenus.engine.query.Statement;
-import io.helenus.engine.query.StoredValueReader;
-import io.helenus.engine.query.Worker;
-import io.helenus.engine.query.plan.WriteTimes;
+import io.helenus.engine.query.execution.RequestMeter;
+import io.helenus.engine.query.execution.Worker;
+import io.helenus.engine.query.modification.MutationCollector;
+import io.helenus.engine.query.modification.StoredValueReader;
+import io.helenus.engine.query.modification.WriteTimes;
 import io.helenus.engine.query.select.AppliedColumn;
+import io.helenus.engine.query.statement.BatchKinds;
+import io.helenus.engine.query.statement.BatchPart;
+import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.changefeed.capture.ChangeCapture;
@@ -209,7 +209,7 @@ final class BatchRun {
                 shared.admission().admitBatch(worker.collector, micros);
             }
             IntConsumer counter = counter(end());
-            worker.collector.tellSampler(meter);
+            meter.sample(worker.collector);
             Runnable capture = captureCheck(type);
             WriteCompletion waiting =
                     new PendingBatch(batch.later(), request, type, turn, answer, capture, counter);
@@ -304,7 +304,7 @@ final class BatchRun {
 
     /// That has been written.
     void countChange() {
-        worker.collector.tellSampler(meter);
+        meter.sample(worker.collector);
         counter(end()).accept(worker.slot);
     }
 

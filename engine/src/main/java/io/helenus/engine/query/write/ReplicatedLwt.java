@@ -2,8 +2,8 @@ package io.helenus.engine.query.write;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.Request;
-import io.helenus.engine.query.Worker;
-import io.helenus.engine.query.WorkerPool;
+import io.helenus.engine.query.execution.Worker;
+import io.helenus.engine.query.execution.WorkerPool;
 import io.helenus.engine.replication.paxos.ConditionalWrite;
 import io.helenus.engine.replication.paxos.PaxosRequest;
 import io.helenus.engine.replication.replica.PartitionLocks.Turn;

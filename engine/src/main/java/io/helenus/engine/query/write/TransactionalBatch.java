@@ -2,10 +2,10 @@ package io.helenus.engine.query.write;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.error.CqlException;
-import io.helenus.engine.query.BatchPart;
-import io.helenus.engine.query.Statement;
-import io.helenus.engine.query.Worker;
-import io.helenus.engine.query.plan.ModificationPlan;
+import io.helenus.engine.query.execution.Worker;
+import io.helenus.engine.query.modification.ModificationPlan;
+import io.helenus.engine.query.statement.BatchPart;
+import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.replication.paxos.PaxosKey;
 import io.helenus.engine.replication.read.PositionRange;

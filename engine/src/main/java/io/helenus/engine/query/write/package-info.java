@@ -3,7 +3,7 @@
 ///
 /// | write | path |
 /// |---|---|
-/// | one partition, no read | encoded and passed to the coordinator by its [io.helenus.engine.query.WriteRoute] |
+/// | one partition, no read | encoded and passed to the coordinator by its [io.helenus.engine.query.statement.WriteRoute] |
 /// | several statements or partitions | `BatchRun` collects one mutation per partition |
 /// | read before write, or an LWT on this node only | `BatchRun`, under the partition locks |
 /// | LWT with other replicas | `ReplicatedLwt` runs Paxos, under the partition lock |

@@ -6,7 +6,7 @@ import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
 import io.helenus.engine.storage.mutation.MutationWriter;
-import io.helenus.engine.types.TimeUuid;
+import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.ElementView;

@@ -268,7 +268,7 @@ public final class ReplicatedCounterWrites {
         /// @return false if no replica is left
         boolean passToNext() {
             ReplicaNode leader = nextLeader();
-            if (leader == null || !end.consistency().counts(leader)) {
+            if (leader == null || !leader.countsFor(end.consistency())) {
                 return false;
             }
             pass(leader);

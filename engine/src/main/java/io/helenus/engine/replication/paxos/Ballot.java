@@ -1,6 +1,6 @@
 package io.helenus.engine.replication.paxos;
 
-import io.helenus.engine.types.TimeUuid;
+import io.helenus.engine.types.value.TimeUuid;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.UUID;
 

@@ -408,7 +408,7 @@ public final class PaxosRequest {
 
         @Override
         public void acknowledgedBy(ReplicaNode replica) {
-            if (level.counts(replica)) {
+            if (replica.countsFor(level)) {
                 acknowledgements.incrementAndGet();
             }
         }

@@ -92,7 +92,7 @@ final class PaxosRound
                 participants.add(node);
                 if (node.isSelf()) {
                     asksHere = true;
-                } else if (node.isUp() && level.counts(node)) {
+                } else if (node.isUp() && node.countsFor(level)) {
                     others.add(node);
                 }
             }

@@ -63,10 +63,10 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Question {
         }
         for (ReplicaNode pending : replicas.alivePending()) {
             shares.add(new Share(pending, missing));
-            required += level.counts(pending) ? 1 : 0;
+            required += pending.countsFor(level) ? 1 : 0;
         }
         for (int i = 0; i < replicas.size(); i++) {
-            if (!responded.contains(replicas.get(i)) && level.counts(replicas.get(i))) {
+            if (!responded.contains(replicas.get(i)) && replicas.get(i).countsFor(level)) {
                 substitutes.add(replicas.get(i));
             }
         }
@@ -115,7 +115,7 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Question {
     private int stored() {
         int count = 0;
         for (Share share : shares) {
-            count += share.isStored && level.counts(share.replica) ? 1 : 0;
+            count += share.isStored && share.replica.countsFor(level) ? 1 : 0;
         }
         return count;
     }
@@ -175,7 +175,7 @@ final class BlockingReadRepair implements SpeculativeRetryTimer.Question {
 
         /// Sends the mutations to one more replica, if that is needed and there is one.
         void substitute() {
-            if (isStored || !level.counts(replica) || stored() >= required) {
+            if (isStored || !replica.countsFor(level) || stored() >= required) {
                 return;
             }
             ReplicaNode next = nextSubstitute();

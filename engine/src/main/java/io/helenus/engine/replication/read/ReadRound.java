@@ -229,7 +229,7 @@ public final class ReadRound implements SpeculativeRetryTimer.Question {
                 ReplicaNode node = replicas.get(i);
                 if (asked[i]
                         || !node.isUp()
-                        || !level.counts(node)
+                        || !node.countsFor(level)
                         || datacenter != null && !datacenter.equals(node.datacenter())) {
                     continue;
                 }

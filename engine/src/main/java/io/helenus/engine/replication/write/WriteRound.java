@@ -144,7 +144,7 @@ public final class WriteRound implements ResponseHandler {
         synchronized (this) {
             open = count;
             for (int i = 0; i < count; i++) {
-                openCounted += level.counts(replicas.write(i)) ? 1 : 0;
+                openCounted += replicas.write(i).countsFor(level) ? 1 : 0;
             }
         }
         ReplicaNode self = self();
@@ -386,7 +386,7 @@ public final class WriteRound implements ResponseHandler {
         boolean isLast;
         synchronized (this) {
             isLast = --open == 0;
-            if (level.counts(node)) {
+            if (node.countsFor(level)) {
                 openCounted--;
                 taken++;
                 if (quorums != null) {
@@ -441,7 +441,7 @@ public final class WriteRound implements ResponseHandler {
                 return; // it is open until the write is on a disk here
             }
             isLast = --open == 0;
-            openCounted -= level.counts(node) ? 1 : 0;
+            openCounted -= node.countsFor(level) ? 1 : 0;
         }
         end(false, isLast);
     }

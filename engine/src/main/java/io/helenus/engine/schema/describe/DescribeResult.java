@@ -18,7 +18,7 @@ import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.UserType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

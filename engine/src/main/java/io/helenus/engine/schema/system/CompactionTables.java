@@ -9,7 +9,7 @@ import static io.helenus.engine.types.NativeType.TIMEUUID;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.ElementWriter;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Comparator;
 import java.util.List;

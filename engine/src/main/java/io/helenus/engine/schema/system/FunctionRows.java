@@ -4,7 +4,7 @@ import io.helenus.engine.schema.AggregateSchema;
 import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 
 /// The rows of `system_schema.functions` and `system_schema.aggregates`.
 final class FunctionRows {

@@ -11,7 +11,7 @@ import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 import java.util.HexFormat;

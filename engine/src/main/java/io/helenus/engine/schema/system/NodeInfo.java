@@ -1,6 +1,6 @@
 package io.helenus.engine.schema.system;
 
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.TreeSet;

@@ -2,7 +2,7 @@ package io.helenus.engine.schema.system;
 
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

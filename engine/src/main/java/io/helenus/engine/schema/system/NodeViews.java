@@ -9,7 +9,7 @@ import static io.helenus.engine.types.NativeType.TEXT;
 
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.MapType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Comparator;

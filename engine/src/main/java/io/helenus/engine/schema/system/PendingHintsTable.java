@@ -2,7 +2,7 @@ package io.helenus.engine.schema.system;
 
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import java.net.InetAddress;
 import java.util.Comparator;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -17,7 +17,7 @@ import io.helenus.engine.schema.options.ConflictResolution;
 import io.helenus.engine.schema.options.TransactionalMode;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import io.helenus.gossip.ring.Murmur3Token;
 import java.util.ArrayList;
 import java.util.Arrays;

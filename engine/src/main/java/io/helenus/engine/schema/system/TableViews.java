@@ -5,7 +5,7 @@ import static io.helenus.engine.types.NativeType.DOUBLE;
 import static io.helenus.engine.types.NativeType.TEXT;
 
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -3,7 +3,7 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
-import io.helenus.engine.types.Wire;
+import io.helenus.engine.types.value.Wire;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -18,7 +18,7 @@ public final class AdminRequest {
 
     private final Json.Members parameters;
 
-    AdminRequest(Json.Members parameters) {
+    public AdminRequest(Json.Members parameters) {
         this.parameters = parameters;
     }
 

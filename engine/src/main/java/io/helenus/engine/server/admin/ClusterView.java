@@ -36,29 +36,29 @@ public record ClusterView(ClusterState state, List<Seen> nodes, String snitch, S
             @Nullable UUID schemaVersion,
             String release) {
 
-        boolean is(NodeState state) {
+        public boolean is(NodeState state) {
             return node.state().shown() == state;
         }
 
-        String address() {
+        public String address() {
             return node.endpoint().address().getHostAddress();
         }
 
-        String dataCenter() {
+        public String dataCenter() {
             return node.location().dataCenter();
         }
     }
 
-    boolean isMoving(Seen seen) {
+    public boolean isMoving(Seen seen) {
         return OperationKind.of(state, seen.node()) == OperationKind.MOVE;
     }
 
     /// In the order of their names.
-    List<String> dataCenters() {
+    public List<String> dataCenters() {
         return nodes.stream().map(Seen::dataCenter).sorted().distinct().toList();
     }
 
-    List<Seen> nodesOf(String dataCenter) {
+    public List<Seen> nodesOf(String dataCenter) {
         return nodes.stream().filter(node -> node.dataCenter().equals(dataCenter)).toList();
     }
 }

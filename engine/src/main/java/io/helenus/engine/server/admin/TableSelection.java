@@ -32,7 +32,7 @@ public final class TableSelection {
         return of(request.text("keyspace").orElse(null), request.texts("tables"));
     }
 
-    List<Stored> of(@Nullable String keyspace, Collection<String> tables) {
+    public List<Stored> of(@Nullable String keyspace, Collection<String> tables) {
         Schema current = schema.get();
         List<Stored> found = new ArrayList<>();
         if (keyspace == null) {
@@ -108,7 +108,7 @@ public final class TableSelection {
     }
 
     /// One materialized view by parameters `keyspace` and `view`.
-    TableSchema view(AdminRequest request) {
+    public TableSchema view(AdminRequest request) {
         String name = request.requiredText("view");
         KeyspaceSchema keyspace = keyspace(request.requiredText("keyspace"));
         TableSchema view = keyspace.table(name);
@@ -120,7 +120,7 @@ public final class TableSelection {
     }
 
     /// The files of parameter `files`: each by its path, or the end of its path.
-    List<SSTable> sstables(AdminRequest request) {
+    public List<SSTable> sstables(AdminRequest request) {
         List<String> names = request.texts("files");
         if (names.isEmpty()) {
             throw AdminException.invalid("parameter 'files' is missing");

@@ -9,7 +9,7 @@ import io.helenus.engine.query.Recipient;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.RequestHandler.Outcome;
-import io.helenus.engine.query.sharing.SharedRead;
+import io.helenus.engine.query.SharedRead;
 import io.helenus.engine.replication.read.AsyncRead;
 import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.metrics.RequestCounts;

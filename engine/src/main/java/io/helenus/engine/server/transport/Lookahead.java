@@ -1,10 +1,10 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.PrefetchQueue;
+import io.helenus.engine.query.PrefetchTarget;
 import io.helenus.engine.query.RequestHandler;
 import io.helenus.engine.query.RequestHandler.Prepared;
-import io.helenus.engine.query.prefetch.PrefetchQueue;
-import io.helenus.engine.query.prefetch.PrefetchTarget;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.helenus.engine.server.transport;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.Request;
-import io.helenus.engine.query.sharing.SharedReads;
+import io.helenus.engine.query.SharedReads;
 import io.helenus.engine.util.budget.LoopAccount;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.channel.EventLoop;

@@ -4,8 +4,8 @@ import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.TupleType;
-import io.helenus.engine.types.TypeParser;
 import io.helenus.engine.types.UserType;
+import io.helenus.engine.types.definition.TypeParser;
 import java.util.Map;
 
 /// The `udfContext` of a function, which creates values of the tuples and user types that the function uses. Immutable.

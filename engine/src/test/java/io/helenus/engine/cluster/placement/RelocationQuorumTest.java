@@ -91,13 +91,13 @@ final class RelocationQuorumTest {
         }
         Set<UUID> takers = new HashSet<>();
         for (int i = 0; i < written.writes(); i++) {
-            if (level.counts(written.write(i))) {
+            if (written.write(i).countsFor(level)) {
                 takers.add(written.write(i).member().hostId());
             }
         }
         int common = 0;
         for (int i = 0; i < asked.size(); i++) {
-            boolean counts = level.counts(asked.get(i));
+            boolean counts = asked.get(i).countsFor(level);
             common += counts && takers.contains(asked.get(i).member().hostId()) ? 1 : 0;
         }
         // At worst those are asked first that the write did not go to, and those take it that are

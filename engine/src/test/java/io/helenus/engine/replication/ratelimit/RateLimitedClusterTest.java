@@ -2,9 +2,9 @@ package io.helenus.engine.replication.ratelimit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.helenus.engine.query.LoopRequest;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
-import io.helenus.engine.query.sharing.LoopRequest;
 import io.helenus.engine.server.transport.Eventually;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static io.helenus.engine.query.cluster.EmbeddedCluster.request;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.Helenus;
+import io.helenus.engine.query.LoopRequest;
 import io.helenus.engine.query.cluster.EmbeddedCluster;
 import io.helenus.engine.query.cluster.Layout;
-import io.helenus.engine.query.sharing.LoopRequest;
 import io.helenus.engine.storage.TableStore;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.helenus.test.simulation.data;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.ClientState;
-import io.helenus.engine.query.QueryProcessor;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler.Completion;
 import io.helenus.engine.query.RequestHandler.Outcome;
 import io.helenus.engine.query.RequestHandler.Prepared;
+import io.helenus.engine.query.processor.QueryProcessor;
 import io.helenus.engine.replication.read.AsyncRead;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package io.helenus.tools.command.backup;
 
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.command.bulk.ByteSize;
+import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.output.ProgressReporter;
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.helenus.tools.command.backup;
 
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.command.nodetool.AdminFailure;
+import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.IOException;
 
 /// The backups of a location. The results are those of the admin routes.

@@ -2,8 +2,8 @@ package io.helenus.tools.command.backup;
 
 import io.helenus.engine.backup.BackupHeader;
 import io.helenus.engine.backup.BackupManifest;
-import io.helenus.tools.command.bulk.ByteSize;
-import io.helenus.tools.command.nodetool.AdminFailure;
+import io.helenus.tools.lib.admin.AdminFailure;
+import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.output.ProgressReporter;
 import java.io.PrintWriter;
 import java.time.Instant;

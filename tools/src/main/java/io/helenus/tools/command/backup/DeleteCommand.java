@@ -1,8 +1,8 @@
 package io.helenus.tools.command.backup;
 
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.command.bulk.ByteSize;
-import io.helenus.tools.command.nodetool.AdminFailure;
+import io.helenus.tools.lib.admin.AdminFailure;
+import io.helenus.tools.lib.cli.ByteSize;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

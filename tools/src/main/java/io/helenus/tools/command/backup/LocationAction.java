@@ -1,12 +1,12 @@
 package io.helenus.tools.command.backup;
 
 import io.helenus.engine.backup.BackupRepository;
-import io.helenus.engine.node.backup.NodeLocation;
-import io.helenus.engine.node.backup.ObjectStores;
+import io.helenus.engine.node.environment.NodeLocation;
+import io.helenus.engine.node.environment.ObjectStores;
 import io.helenus.engine.storage.objectstore.ObjectStore;
 import io.helenus.engine.storage.objectstore.RetryPolicy;
 import io.helenus.engine.storage.objectstore.StoreLocation;
-import io.helenus.tools.command.nodetool.AdminFailure;
+import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -2,8 +2,8 @@ package io.helenus.tools.command.backup;
 
 import io.helenus.engine.storage.objectstore.StoreLocation;
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.command.nodetool.AdminClient;
-import io.helenus.tools.command.nodetool.AdminFailure;
+import io.helenus.tools.lib.admin.AdminClient;
+import io.helenus.tools.lib.admin.AdminFailure;
 
 /// Works on a node's `backup_location` through its admin port.
 record RemoteBackups(AdminClient node) implements Backups {

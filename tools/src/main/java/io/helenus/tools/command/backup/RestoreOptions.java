@@ -4,7 +4,7 @@ import io.helenus.engine.backup.BackupException;
 import io.helenus.engine.backup.restore.cluster.RestoreSelection;
 import io.helenus.engine.cluster.auth.RoleCatalog;
 import io.helenus.engine.storage.encryption.Keyring;
-import io.helenus.tools.command.nodetool.AdminClient;
+import io.helenus.tools.lib.admin.AdminClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

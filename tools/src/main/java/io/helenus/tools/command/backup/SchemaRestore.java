@@ -4,7 +4,7 @@ import io.helenus.cql.StatementSplitter;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
-import io.helenus.tools.command.migrate.Cql;
+import io.helenus.tools.lib.client.Cql;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.tools.lib.cli.Interruption;
 import io.helenus.tools.lib.output.ProgressReporter;
 import java.io.IOException;
 import java.io.InputStream;

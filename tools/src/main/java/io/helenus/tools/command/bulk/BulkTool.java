@@ -1,6 +1,8 @@
 package io.helenus.tools.command.bulk;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.tools.lib.cli.ByteSize;
+import io.helenus.tools.lib.cli.Interruption;
 import io.helenus.tools.lib.output.EscapingWriter;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.tools.lib.cli.Usage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,14 +58,14 @@ final class CassandraOptions {
             description = "Discard the values of this column in every table; may be repeated.")
     List<String> skippedColumns = new ArrayList<>();
 
-    void check(InputOptions.Usage usage) {
+    void check(Usage usage) {
         if (!createsSchema && (replication != null || nativePort.isPresent())) {
             throw usage.wrong("--replication and --native-port need --create-schema");
         }
         nativePort.ifPresent(port -> checkPort("--native-port", port, usage));
     }
 
-    static void checkPort(String option, int port, InputOptions.Usage usage) {
+    static void checkPort(String option, int port, Usage usage) {
         if (port < 1 || port > PORT_MAX) {
             throw usage.wrong("%s is %d, must be from 1 to %d".formatted(option, port, PORT_MAX));
         }

@@ -1,6 +1,6 @@
 package io.helenus.tools.command.bulk;
 
-import io.helenus.tools.command.bulk.InputOptions.Usage;
+import io.helenus.tools.lib.cli.Usage;
 import picocli.CommandLine.Option;
 
 /// The CSV options that input and output share.

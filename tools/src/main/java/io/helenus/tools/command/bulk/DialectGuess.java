@@ -1,5 +1,6 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.records.CsvDialect;
 import io.helenus.tools.lib.records.CsvRows;
 import io.helenus.tools.lib.records.RawRow;

@@ -6,6 +6,8 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.json.Json;
 import io.helenus.shell.ClientSecurity;
+import io.helenus.tools.lib.cli.ByteSize;
+import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.client.Retries;

@@ -12,6 +12,7 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.output.ProgressReporter;

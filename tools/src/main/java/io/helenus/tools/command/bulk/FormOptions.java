@@ -1,6 +1,8 @@
 package io.helenus.tools.command.bulk;
 
 import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.values.BlobForm;
 import io.helenus.tools.lib.values.BooleanWords;
 import io.helenus.tools.lib.values.NumberForm;
@@ -39,14 +41,14 @@ final class FormOptions {
                             + " and their opposites).")
     private Optional<String> booleans = Optional.empty();
 
-    void check(InputOptions.Usage usage) {
+    void check(Usage usage) {
         requireOneOf("--decimal", decimals, List.of("point", "comma"), usage);
         requireOneOf("--blob", blobs, List.of("hex", "base64"), usage);
         BooleanWords _ = booleans(usage);
     }
 
     private static void requireOneOf(
-            String option, List<String> given, List<String> values, InputOptions.Usage usage) {
+            String option, List<String> given, List<String> values, Usage usage) {
         for (String choice : given) {
             if (!values.contains(value(choice))) {
                 throw usage.wrong(
@@ -74,7 +76,7 @@ final class FormOptions {
         }
     }
 
-    BooleanWords booleans(InputOptions.Usage usage) {
+    BooleanWords booleans(Usage usage) {
         if (booleans.isEmpty()) {
             return BooleanWords.USUAL;
         }

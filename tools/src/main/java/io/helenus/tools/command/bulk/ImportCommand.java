@@ -3,6 +3,7 @@ package io.helenus.tools.command.bulk;
 import io.helenus.engine.bulk.BulkSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.server.bulkload.StreamSender;
+import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.load.LoadResult;
 import io.helenus.tools.lib.load.LoadSettings;
 import io.helenus.tools.lib.load.SSTableLoader;

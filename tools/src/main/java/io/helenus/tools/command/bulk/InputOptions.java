@@ -2,6 +2,8 @@ package io.helenus.tools.command.bulk;
 
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.tools.lib.cli.ByteSize;
+import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.parquet.ParquetRows;
 import io.helenus.tools.lib.records.CsvDialect;
 import io.helenus.tools.lib.records.CsvRows;
@@ -497,11 +499,5 @@ final class InputOptions {
                 reader.close();
             }
         }
-    }
-
-    /// Makes the exception for a wrong command line.
-    @FunctionalInterface
-    interface Usage {
-        ParameterException wrong(String message);
     }
 }

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.tools.lib.cli.ByteSize;
 import io.helenus.tools.lib.load.LoadProgress;
 import io.helenus.tools.lib.load.LoadResult;
 import io.helenus.tools.lib.load.LoadSettings;

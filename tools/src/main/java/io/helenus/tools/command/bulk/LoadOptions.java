@@ -1,6 +1,9 @@
 package io.helenus.tools.command.bulk;
 
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.tools.lib.cli.ByteSize;
+import io.helenus.tools.lib.cli.TableOption;
+import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.load.LoadSettings;
 import io.helenus.tools.lib.load.NodeConnector;
 import java.io.IOException;
@@ -44,7 +47,7 @@ final class LoadOptions {
                     "Bytes per second to all replicas together, as in 50m (default: no limit).")
     private Optional<Long> rate = Optional.empty();
 
-    void check(InputOptions.Usage usage) {
+    void check(Usage usage) {
         node.check(PORT_DEFAULT, usage);
         var _ = ignored(usage);
         if (rate.filter(bytes -> bytes < 1).isPresent()) {
@@ -52,7 +55,7 @@ final class LoadOptions {
         }
     }
 
-    private List<InetSocketAddress> ignored(InputOptions.Usage usage) {
+    private List<InetSocketAddress> ignored(Usage usage) {
         return ignored.stream()
                 .map(text -> NodeOptions.address("--ignore", text.strip(), 0, usage))
                 .toList();
@@ -63,8 +66,7 @@ final class LoadOptions {
     }
 
     /// Creates the work directory if it is missing.
-    LoadSettings settings(
-            TableOption table, StorageFiles files, PrintWriter err, InputOptions.Usage usage)
+    LoadSettings settings(TableOption table, StorageFiles files, PrintWriter err, Usage usage)
             throws IOException {
         InetSocketAddress contact = node.address(PORT_DEFAULT, usage);
         return new LoadSettings(

@@ -1,5 +1,7 @@
 package io.helenus.tools.command.bulk;
 
+import io.helenus.tools.lib.cli.ByteSize;
+import io.helenus.tools.lib.cli.Usage;
 import picocli.CommandLine.Option;
 
 /// `--memory` of the commands that convert Cassandra's SSTables. The launcher sizes the heap by it.
@@ -16,7 +18,7 @@ final class MemoryOption {
                             + " SSTables, and spills to disk when full (default: ${DEFAULT-VALUE}).")
     private long bytes = 256L << 20;
 
-    long sortingBytes(InputOptions.Usage usage) {
+    long sortingBytes(Usage usage) {
         if (bytes < BYTES_MIN) {
             throw usage.wrong("--memory is %d bytes, must be at least 1m".formatted(bytes));
         }

@@ -1,7 +1,8 @@
 package io.helenus.tools.command.bulk;
 
 import io.helenus.shell.ClientSecurity;
-import io.helenus.shell.ShellOptions.InvalidOptionException;
+import io.helenus.shell.options.ShellOptions.InvalidOptionException;
+import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.LoginOptions;
 import java.io.PrintWriter;
@@ -34,7 +35,7 @@ final class NodeOptions {
 
     /// @param portDefault where the host does not say
     /// @throws picocli.CommandLine.ParameterException if something is wrong
-    void check(int portDefault, InputOptions.Usage usage) {
+    void check(int portDefault, Usage usage) {
         if (retries < 0) {
             throw usage.wrong("--retries is %d, must be at least 0".formatted(retries));
         }
@@ -42,7 +43,7 @@ final class NodeOptions {
     }
 
     /// Reads the configuration files, and may prompt for the password.
-    ClientSecurity security(InetSocketAddress node, PrintWriter err, InputOptions.Usage usage) {
+    ClientSecurity security(InetSocketAddress node, PrintWriter err, Usage usage) {
         try {
             return login.security(node, err::println);
         } catch (InvalidOptionException e) {
@@ -50,7 +51,7 @@ final class NodeOptions {
         }
     }
 
-    static RuntimeException wrong(InvalidOptionException cause, InputOptions.Usage usage) {
+    static RuntimeException wrong(InvalidOptionException cause, Usage usage) {
         RuntimeException wrong = usage.wrong(String.valueOf(cause.getMessage()));
         wrong.initCause(cause);
         return wrong;
@@ -65,7 +66,7 @@ final class NodeOptions {
         return "--host " + host() + login.arguments();
     }
 
-    InetSocketAddress address(int portDefault, InputOptions.Usage usage) {
+    InetSocketAddress address(int portDefault, Usage usage) {
         try {
             return address("--host", host(), portDefault, usage);
         } catch (InvalidOptionException e) {
@@ -81,8 +82,7 @@ final class NodeOptions {
     }
 
     /// @param option for error messages
-    static InetSocketAddress address(
-            String option, String host, int portDefault, InputOptions.Usage usage) {
+    static InetSocketAddress address(String option, String host, int portDefault, Usage usage) {
         return HostAddress.parse(option, host, portDefault, usage::wrong);
     }
 }

@@ -4,6 +4,7 @@ import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.lib.cli.TableOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

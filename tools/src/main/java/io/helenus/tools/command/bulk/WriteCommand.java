@@ -5,6 +5,8 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.util.json.Json;
 import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.lib.cli.ByteSize;
+import io.helenus.tools.lib.cli.TableOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.CharacterCodingException;

@@ -8,6 +8,7 @@ import io.helenus.engine.bulk.SSTableBulkWriter;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.files.StorageFiles;
+import io.helenus.tools.lib.cli.Usage;
 import io.helenus.tools.lib.output.ProgressReporter;
 import io.helenus.tools.lib.parquet.ParquetRows;
 import io.helenus.tools.lib.records.Inputs;
@@ -34,7 +35,7 @@ final class WriteJob {
 
     private final InputOptions input;
     private final WriteOptions options;
-    private final InputOptions.Usage usage;
+    private final Usage usage;
     private final InputStream standardInput;
     private final PrintWriter err;
 
@@ -72,7 +73,7 @@ final class WriteJob {
     WriteJob(
             InputOptions input,
             WriteOptions options,
-            InputOptions.Usage usage,
+            Usage usage,
             InputStream standardInput,
             PrintWriter err) {
         this.input = input;

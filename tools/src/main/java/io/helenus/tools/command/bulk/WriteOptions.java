@@ -1,6 +1,8 @@
 package io.helenus.tools.command.bulk;
 
 import com.sun.management.OperatingSystemMXBean;
+import io.helenus.tools.lib.cli.ByteSize;
+import io.helenus.tools.lib.cli.Usage;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -65,7 +67,7 @@ final class WriteOptions {
     @Option(names = "--json", description = "Print the summary as JSON.")
     private boolean json;
 
-    void check(InputOptions.Usage usage) {
+    void check(Usage usage) {
         if (memory < 1 << 20) {
             throw usage.wrong("--memory is %d bytes, must be at least 1m".formatted(memory));
         }

@@ -8,9 +8,9 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.TupleType;
-import io.helenus.engine.types.TypeParser;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.VectorType;
+import io.helenus.engine.types.definition.TypeParser;
 import java.util.List;
 
 /// Converts the driver's types to those that format values.

@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.LiteralKind;
 import io.helenus.engine.types.NativeType;
-import io.helenus.tools.command.bulk.TableOption;
+import io.helenus.tools.lib.cli.TableOption;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.helenus.tools.command.cluster;
 
 import io.helenus.engine.util.json.Json;
-import io.helenus.tools.command.nodetool.AdminClient;
-import io.helenus.tools.command.nodetool.AdminFailure;
+import io.helenus.tools.lib.admin.AdminClient;
+import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

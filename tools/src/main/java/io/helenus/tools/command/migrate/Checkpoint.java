@@ -1,6 +1,7 @@
 package io.helenus.tools.command.migrate;
 
 import io.helenus.tools.lib.client.CheckpointFile;
+import io.helenus.tools.lib.client.Cql;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.helenus.tools.command.migrate.RowImage.Cell;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
+import io.helenus.tools.lib.client.Cql;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;

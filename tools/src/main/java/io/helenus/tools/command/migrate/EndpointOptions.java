@@ -4,7 +4,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.shell.ClientSecurity;
 import io.helenus.shell.PasswordArgument;
-import io.helenus.shell.ShellOptions.InvalidOptionException;
+import io.helenus.shell.options.ShellOptions.InvalidOptionException;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.HostAddress;
 import io.helenus.tools.lib.client.PageReader;

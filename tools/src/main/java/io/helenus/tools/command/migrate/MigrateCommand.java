@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.cql.CqlWords;
 import io.helenus.shell.format.ControlCharacters;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
+import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.DriverFailures;
 import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.output.ProgressReporter;

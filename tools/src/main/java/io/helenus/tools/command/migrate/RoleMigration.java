@@ -3,6 +3,7 @@ package io.helenus.tools.command.migrate;
 import com.datastax.oss.driver.api.core.DriverException;
 import io.helenus.engine.cluster.auth.PasswordHashes;
 import io.helenus.tools.lib.client.DriverFailures;
+import io.helenus.tools.lib.client.RoleDefinition;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -7,6 +7,7 @@ import io.helenus.cql.CqlWords;
 import io.helenus.engine.types.UserType;
 import io.helenus.tools.command.migrate.RowImage.Cell;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
+import io.helenus.tools.lib.client.Cql;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -2,6 +2,7 @@ package io.helenus.tools.command.migrate;
 
 import com.datastax.oss.driver.api.core.servererrors.QueryValidationException;
 import io.helenus.tools.command.migrate.SchemaObject.Kind;
+import io.helenus.tools.lib.client.Cql;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.helenus.tools.command.migrate;
 
+import io.helenus.tools.lib.client.Cql;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

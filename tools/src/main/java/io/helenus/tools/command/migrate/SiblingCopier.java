@@ -4,6 +4,7 @@ import com.datastax.oss.driver.api.core.cql.BoundStatementBuilder;
 import com.datastax.oss.driver.api.core.cql.PreparedStatement;
 import io.helenus.tools.command.migrate.RowImage.Cell;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
+import io.helenus.tools.lib.client.Cql;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

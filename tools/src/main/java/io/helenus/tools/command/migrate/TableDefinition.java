@@ -2,6 +2,7 @@ package io.helenus.tools.command.migrate;
 
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ListType;
+import io.helenus.tools.lib.client.Cql;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

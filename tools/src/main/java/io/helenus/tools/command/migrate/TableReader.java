@@ -10,6 +10,7 @@ import com.datastax.oss.driver.api.core.type.DataTypes;
 import io.helenus.engine.types.CqlType;
 import io.helenus.tools.command.migrate.RowImage.Cell;
 import io.helenus.tools.command.migrate.TableDefinition.Column;
+import io.helenus.tools.lib.client.Cql;
 import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.client.Retries;
 import java.math.BigInteger;

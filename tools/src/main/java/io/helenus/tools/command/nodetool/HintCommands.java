@@ -1,6 +1,9 @@
 package io.helenus.tools.command.nodetool;
 
 import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.admin.AdminClient;
+import io.helenus.tools.lib.admin.AdminFailure;
+import io.helenus.tools.lib.output.TextTable;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneOffset;

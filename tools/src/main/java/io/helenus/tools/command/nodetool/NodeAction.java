@@ -2,6 +2,8 @@ package io.helenus.tools.command.nodetool;
 
 import io.helenus.engine.util.json.Json;
 import io.helenus.shell.format.ControlCharacters;
+import io.helenus.tools.lib.admin.AdminClient;
+import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.concurrent.Callable;

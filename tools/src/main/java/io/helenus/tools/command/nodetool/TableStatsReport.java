@@ -1,6 +1,7 @@
 package io.helenus.tools.command.nodetool;
 
 import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.output.Sizes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

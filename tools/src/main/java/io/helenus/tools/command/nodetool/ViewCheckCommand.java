@@ -1,6 +1,8 @@
 package io.helenus.tools.command.nodetool;
 
 import io.helenus.engine.util.json.Json;
+import io.helenus.tools.lib.admin.AdminClient;
+import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.PrintWriter;
 import java.util.List;
 import picocli.CommandLine.Command;

@@ -4,7 +4,7 @@ import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
-import io.helenus.engine.types.NormalForm;
+import io.helenus.engine.types.value.NormalForm;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;

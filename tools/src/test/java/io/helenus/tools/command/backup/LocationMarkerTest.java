@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.util.json.Json;
 import io.helenus.testing.Reserved;
-import io.helenus.tools.command.nodetool.AdminFailure;
+import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

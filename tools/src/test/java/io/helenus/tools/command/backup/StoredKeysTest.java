@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.util.json.Json;
 import io.helenus.testing.Reserved;
-import io.helenus.tools.command.nodetool.AdminFailure;
 import io.helenus.tools.command.nodetool.NodeTool;
+import io.helenus.tools.lib.admin.AdminFailure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

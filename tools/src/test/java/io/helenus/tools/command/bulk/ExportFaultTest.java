@@ -7,6 +7,7 @@ import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.shell.ClientSecurity;
+import io.helenus.tools.lib.cli.TableOption;
 import io.helenus.tools.lib.client.DriverSessions;
 import io.helenus.tools.lib.client.PageReader;
 import io.helenus.tools.lib.client.Retries;

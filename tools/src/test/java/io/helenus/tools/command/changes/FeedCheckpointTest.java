@@ -3,7 +3,7 @@ package io.helenus.tools.command.changes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.helenus.tools.command.bulk.TableOption;
+import io.helenus.tools.lib.cli.TableOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

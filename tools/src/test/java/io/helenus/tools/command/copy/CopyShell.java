@@ -3,7 +3,7 @@ package io.helenus.tools.command.copy;
 import io.helenus.engine.EmbeddedSession;
 import io.helenus.engine.Helenus;
 import io.helenus.shell.ShellCommand;
-import io.helenus.shell.ShellEnvironment;
+import io.helenus.shell.options.ShellEnvironment;
 import io.helenus.testing.Reserved;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

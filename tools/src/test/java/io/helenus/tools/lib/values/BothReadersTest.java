@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
-import io.helenus.engine.types.TypeParser;
 import io.helenus.engine.types.UserType;
+import io.helenus.engine.types.definition.TypeParser;
 import io.helenus.shell.format.TimePattern;
 import io.helenus.sstable.model.ByteWriter;
 import java.time.ZoneId;

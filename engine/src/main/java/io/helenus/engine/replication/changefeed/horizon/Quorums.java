@@ -40,7 +40,9 @@ final class Quorums {
         }
 
         boolean counts(ReplicaNode node) {
-            if (datacenter == null ? !level.counts(node) : !datacenter.equals(node.datacenter())) {
+            if (datacenter == null
+                    ? !node.countsFor(level)
+                    : !datacenter.equals(node.datacenter())) {
                 return false;
             }
             for (int i = 0; i < replicas.writes(); i++) {
@@ -76,7 +78,7 @@ final class Quorums {
                 isSloppy ? SloppyQuorumSubstitutes.of(replicas) : SloppyQuorumSubstitutes.NONE;
         int required = keyspace.requireAliveForWrite(replicas, level, substitutes);
         for (int i = 0; i < replicas.writes(); i++) {
-            if (replicas.write(i).isUp() && level.counts(replicas.write(i))) {
+            if (replicas.write(i).isUp() && replicas.write(i).countsFor(level)) {
                 live.add(replicas.write(i));
             }
         }

@@ -110,7 +110,7 @@ final class ReplicaShare {
         for (int i = 0; i < replicas.size(); i++) {
             ReplicaNode node = replicas.get(i);
             if (node.isUp()
-                    && level.counts(node)
+                    && node.countsFor(level)
                     && !failed.contains(node)
                     && (datacenter == null || datacenter.equals(node.datacenter()))) {
                 usable.add(node);

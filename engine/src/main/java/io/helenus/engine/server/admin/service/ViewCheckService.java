@@ -10,7 +10,7 @@ import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.ViewSchema;
 import io.helenus.engine.server.admin.AdminException;
-import io.helenus.engine.server.admin.ViewCheckRoutes;
+import io.helenus.engine.server.admin.routes.ViewCheckRoutes;
 import io.helenus.engine.storage.TableStore;
 import java.util.Map;
 import java.util.UUID;

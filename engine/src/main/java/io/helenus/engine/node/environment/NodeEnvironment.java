@@ -1,0 +1,48 @@
+package io.helenus.engine.node.environment;
+
+import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.node.threads.ExecutorFactory;
+import io.helenus.engine.node.threads.SystemExecutors;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.util.function.LongSupplier;
+
+/// What a node takes from the machine, so that a test can replace it. The sockets with their event loops, the commit
+/// log's threads and the shared pools of [NodeThreads] are not included: they are always the machine's.
+///
+/// @param clock the time of writes and of expiry
+/// @param nanoTime monotonic
+/// @param files the disks and the object store
+public record NodeEnvironment(
+        Clock clock,
+        LongSupplier nanoTime,
+        SecureRandom random,
+        int processors,
+        ExecutorFactory executors,
+        NodeFiles files) {
+    /// This machine, with the given wall clock and files.
+    public static NodeEnvironment system(Clock clock, NodeFiles files) {
+        return new NodeEnvironment(
+                clock,
+                System::nanoTime,
+                new SecureRandom(),
+                Runtime.getRuntime().availableProcessors(),
+                new SystemExecutors(),
+                files);
+    }
+
+    public ClockGuard newClockGuard() {
+        LongSupplier given = () -> micros(clock.instant());
+        // A clock that an application supplies, such as a test clock, is meant to differ.
+        return clock.equals(Clock.systemUTC())
+                ? ClockGuard.of(given, nanoTime)
+                : ClockGuard.trusting(given);
+    }
+
+    private static long micros(Instant instant) {
+        return Math.addExact(
+                Math.multiplyExact(instant.getEpochSecond(), 1_000_000L),
+                instant.getNano() / 1_000);
+    }
+}

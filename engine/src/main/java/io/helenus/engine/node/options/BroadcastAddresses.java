@@ -1,0 +1,15 @@
+package io.helenus.engine.node.options;
+
+import java.net.InetAddress;
+import org.jspecify.annotations.Nullable;
+
+/// Where others are told to connect, if that is not where the node listens: a container's address is known
+/// only within its machine, and 0.0.0.0 is nobody's.
+///
+/// @param nodes for other nodes; null for the address that the node listens at
+/// @param clients for clients; null for the address that it listens at for them, and if that stands for all
+///     addresses, for the one for nodes
+public record BroadcastAddresses(@Nullable InetAddress nodes, @Nullable InetAddress clients) {
+    /// Others connect where the node listens.
+    public static final BroadcastAddresses NONE = new BroadcastAddresses(null, null);
+}

@@ -1,0 +1,122 @@
+package io.helenus.engine.node.service;
+
+import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.node.threads.NodeLoops;
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.node.threads.RequestThreads;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.server.admin.service.ClientPort;
+import io.helenus.engine.server.authentication.Authenticator;
+import io.helenus.engine.server.transport.NativeServer;
+import io.helenus.engine.server.transport.ServerEvent;
+import io.helenus.engine.server.transport.TransportOptions;
+import io.helenus.engine.util.tls.TlsServer;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The native protocol port, which an operator may close and reopen. Any thread.
+public final class ClientService implements ClientPort, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientService.class);
+    private static final long DRAIN_MILLIS = 10_000;
+
+    private final TransportOptions transport;
+    private final TlsServer tls;
+    private final NodeLoops loops;
+    private final RequestThreads readers;
+    private final RequestHandler requests;
+    private final Authenticator authenticator;
+    private final ServiceLevelScheduler scheduler;
+    private final LongSupplier nanoTime;
+    private InetSocketAddress address; // guarded by this; after a first start with the port it got
+    private boolean closed; // guarded by this
+    private volatile @Nullable NativeServer server;
+
+    public ClientService(
+            TransportOptions transport,
+            TlsServer tls,
+            NodeLoops loops,
+            RequestThreads readers,
+            RequestHandler requests,
+            Authenticator authenticator,
+            ServiceLevelScheduler scheduler,
+            LongSupplier nanoTime,
+            InetSocketAddress address) {
+        this.transport = transport;
+        this.tls = tls;
+        this.loops = loops;
+        this.readers = readers;
+        this.requests = requests;
+        this.authenticator = authenticator;
+        this.scheduler = scheduler;
+        this.nanoTime = nanoTime;
+        this.address = address;
+    }
+
+    /// Listens, or goes on doing so.
+    @Override
+    public synchronized void start() throws IOException {
+        if (closed) {
+            throw new IOException("The node has been closed");
+        }
+        if (server != null) {
+            return;
+        }
+        NativeServer started =
+                new NativeServer(
+                        transport,
+                        NodeThreads.factory("helenus-loop"),
+                        readers,
+                        requests,
+                        nanoTime,
+                        authenticator);
+        started.secureWith(tls);
+        started.chargeTo(readers.budget());
+        started.scheduleWith(scheduler);
+        address = started.start(address, loops.get());
+        server = started;
+        LOG.info("Listening for clients on {} using {}", address, started.transport());
+    }
+
+    /// Answers what was asked, and listens no more.
+    @Override
+    public synchronized void stop() throws InterruptedException {
+        NativeServer running = server;
+        if (running != null) {
+            running.stop(DRAIN_MILLIS);
+            server = null;
+            LOG.info("Stopped listening for clients");
+        }
+    }
+
+    /// The one that listens now.
+    @Override
+    public @Nullable NativeServer server() {
+        return server;
+    }
+
+    /// What executes the requests of clients; null while the port is closed.
+    public @Nullable RequestHandler handler() {
+        return server == null ? null : requests;
+    }
+
+    public void publish(ServerEvent event) {
+        NativeServer running = server;
+        if (running != null) {
+            running.events().publish(event);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        try {
+            stop();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

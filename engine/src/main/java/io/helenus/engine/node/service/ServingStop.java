@@ -1,0 +1,142 @@
+package io.helenus.engine.node.service;
+
+import io.helenus.engine.node.threads.NodeThreads;
+import io.helenus.engine.storage.metadatalog.MetadataFiles;
+import io.helenus.engine.storage.metadatalog.MetadataFiles.MetadataFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Takes a node out of service when its identity or its metadata is in doubt.
+///
+/// A node that is still starting fails its start with the reason. A running node logs the reason,
+/// refuses requests for user tables at once, closes its CQL and internode ports, and ends its process
+/// (exit code 100) unless it is embedded. Only the first reason counts. Any thread.
+public final class ServingStop implements AutoCloseable {
+    /// In the metadata directory: the reason as UTF-8 text. The node does not start while it exists.
+    static final String MARKER = "stopped";
+
+    private static final Logger LOG = LoggerFactory.getLogger(ServingStop.class);
+
+    private final MetadataFiles files;
+    private final Runnable leaveMetadataLog;
+    private final Runnable death;
+    private volatile @Nullable String reason;
+
+    // Guarded by this.
+    private @Nullable Runnable closePorts; // null while the node starts, and once it closes
+    private @Nullable Thread stopping;
+
+    /// @param files the metadata directory
+    /// @param leaveMetadataLog stops voting and fails waiting proposals; must not block
+    /// @param death ends the process
+    public ServingStop(MetadataFiles files, Runnable leaveMetadataLog, Runnable death) {
+        this.files = files;
+        this.leaveMetadataLog = leaveMetadataLog;
+        this.death = death;
+    }
+
+    /// @throws IOException if an earlier run ended with [#stopAndBlockRestart]
+    public static void requireUnblocked(MetadataFiles files) throws IOException {
+        if (files.exists(MARKER)) {
+            String why = new String(files.read(MARKER), StandardCharsets.UTF_8).strip();
+            throw new IOException(
+                    "This node stopped serving in an earlier run: %s. To start it regardless, delete %s"
+                            .formatted(why, files.describe(MARKER)));
+        }
+    }
+
+    /// Stops the node, for a fault that a restart detects again before it serves. Does not block.
+    ///
+    /// @param why what is wrong and what the operator should do, without a final period
+    public void stop(String why) {
+        begin(why, false);
+    }
+
+    /// Stops the node, and makes later starts fail as well: a service manager would otherwise restart
+    /// it, and it would serve until it detects the fault again. Does not block.
+    public void stopAndBlockRestart(String why) {
+        begin(why, true);
+    }
+
+    private synchronized void begin(String why, boolean blocksRestart) {
+        if (reason != null) {
+            return;
+        }
+        reason = why;
+        LOG.error("This node stops serving: {}", why);
+        leaveMetadataLog.run();
+        Runnable ports = closePorts;
+        stopping =
+                NodeThreads.factory("helenus-stop")
+                        .newThread(() -> finish(why, blocksRestart, ports));
+        stopping.start();
+    }
+
+    private void finish(String why, boolean blocksRestart, @Nullable Runnable ports) {
+        if (blocksRestart) {
+            writeMarker(why);
+        }
+        if (ports != null) {
+            try {
+                ports.run();
+            } finally {
+                death.run();
+            }
+        }
+    }
+
+    private void writeMarker(String why) {
+        try {
+            try (MetadataFile file = files.open(MARKER)) {
+                file.write(ByteBuffer.wrap((why + "\n").getBytes(StandardCharsets.UTF_8)), 0);
+                file.force();
+            }
+            files.forceDirectory();
+        } catch (IOException e) {
+            LOG.error("Cannot write {}; do not restart this node", files.describe(MARKER), e);
+        }
+    }
+
+    /// Why the node has stopped serving; null if it has not.
+    public @Nullable String reason() {
+        return reason;
+    }
+
+    /// @throws IOException with the reason, if the node has been stopped
+    public void requireServing() throws IOException {
+        String why = reason;
+        if (why != null) {
+            throw new IOException(why);
+        }
+    }
+
+    /// Marks the end of the node's start.
+    ///
+    /// @param ports closes the ports for clients and for other nodes; may block
+    /// @throws IOException if the node was stopped while it started
+    public synchronized void started(Runnable ports) throws IOException {
+        requireServing();
+        closePorts = ports;
+    }
+
+    /// Waits for a stop that is in progress, so that it does not race with the closing of the node.
+    @Override
+    public void close() {
+        Thread running;
+        synchronized (this) {
+            closePorts = null;
+            running = stopping;
+        }
+        if (running != null) {
+            try {
+                running.join();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+}

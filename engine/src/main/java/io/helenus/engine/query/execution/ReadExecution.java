@@ -1,0 +1,298 @@
+package io.helenus.engine.query.execution;
+
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.ReadFollower;
+import io.helenus.engine.query.ReadLeader;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.RequestHandler.Outcome;
+import io.helenus.engine.query.SchemaAuthority;
+import io.helenus.engine.query.SharedReads;
+import io.helenus.engine.query.access.DataPermissions;
+import io.helenus.engine.query.changefeed.ChangeQueries;
+import io.helenus.engine.query.select.SelectPlan;
+import io.helenus.engine.query.statement.Statement;
+import io.helenus.engine.replication.Coordinator;
+import io.helenus.engine.replication.ratelimit.PartitionAdmission;
+import io.helenus.engine.replication.read.AsyncRead;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.replication.transaction.PartitionRead;
+import io.helenus.engine.replication.transaction.Snapshot;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.tracing.Trace;
+import io.helenus.sstable.file.CorruptSSTableException;
+import io.helenus.sstable.file.SSTableVersionException;
+import io.helenus.sstable.model.BlockNotCachedException;
+import io.helenus.sstable.model.ByteWriter;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/// Executes `SELECT` on stored tables, virtual tables and change feeds, and `EXPLAIN`. Any thread.
+public final class ReadExecution {
+    /// Larger bound values hold `IN` lists that are too long for an event loop.
+    private static final int LOOP_VALUE_BYTES_MAX = 4_096;
+
+    private final SchemaAuthority schemas;
+    private final Authorizer authorizer;
+    private final Coordinator coordinator;
+    private final LongSupplier wallMicros;
+    private final RequestMeter meter;
+    private final PartitionAdmission partitions;
+
+    public ReadExecution(
+            SchemaAuthority schemas,
+            Authorizer authorizer,
+            Coordinator coordinator,
+            LongSupplier wallMicros,
+            RequestMeter meter,
+            PartitionAdmission partitions) {
+        this.schemas = schemas;
+        this.authorizer = authorizer;
+        this.coordinator = coordinator;
+        this.wallMicros = wallMicros;
+        this.meter = meter;
+        this.partitions = partitions;
+    }
+
+    /// Executes a read, or takes its result from an identical one; see [io.helenus.engine.query.sharing].
+    public Outcome read(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Read read,
+            Request request,
+            BoundValues values,
+            ByteWriter body,
+            boolean ioAllowed) {
+        if (request.shared instanceof ReadLeader leader) {
+            if (ioAllowed) {
+                leader.close();
+            }
+            int start = body.length();
+            List<String> ofConnection = List.copyOf(request.warnings());
+            Outcome outcome = execute(worker, bound, read, request, values, body, ioAllowed, false);
+            if (outcome == Outcome.ASKED) {
+                leader.close();
+            } else if (outcome == Outcome.DONE) {
+                int rows = worker.select.rowsReturned();
+                leader.publish(read.sharingKey(), request, values, body, start, rows, ofConnection);
+            }
+            return outcome;
+        }
+        try {
+            if (request.shared instanceof ReadFollower follower
+                    && !request.isTraced()
+                    && follower.copyResult(read.sharingKey(), request, values, body)) {
+                meter.sharedRead();
+                return Outcome.DONE;
+            }
+        } catch (BlockNotCachedException e) { // the result is too large for an event loop
+            return Outcome.NEEDS_IO;
+        }
+        Outcome outcome = execute(worker, bound, read, request, values, body, ioAllowed, false);
+        if (outcome != Outcome.DONE) {
+            SharedReads.recordRunning(read.sharingKey(), request, values, request.begunMicros);
+        }
+        return outcome;
+    }
+
+    /// @param hasFailedHere whether this node's own files have failed the read, so that it goes to the replicas
+    private Outcome execute(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Read read,
+            Request request,
+            BoundValues values,
+            ByteWriter body,
+            boolean ioAllowed,
+            boolean hasFailedHere) {
+        read.table().replicas().requireRead(request.consistency);
+        SelectPlan plan = read.plan();
+        AsyncRead asked = request.asked;
+        long begun = asked == null ? wallMicros.getAsLong() : request.begunMicros;
+        boolean hasLists = !plan.simpleRow() && values.bytes() > LOOP_VALUE_BYTES_MAX;
+        if (!ioAllowed && (hasLists || !plan.mayRunOnLoop() && read.sharingKey() == null)) {
+            request.sharedReads = null;
+            request.begunMicros = begun;
+            return Outcome.NEEDS_IO;
+        }
+        worker.startEvaluation(request, values, begun);
+        int start = body.length();
+        int looks = worker.reads.looks();
+        ReadCommand command = worker.select.begin(plan, request, read.table(), ioAllowed);
+        if (!request.isPartitionAdmitted) {
+            partitions.admitRead(command, begun);
+            request.isPartitionAdmitted = true;
+        }
+        if (PartitionRead.isNeededFor(command)) {
+            request.begunMicros = begun;
+            return ioAllowed
+                    ? readInTransaction(worker, bound, read, request, command, body)
+                    : Outcome.NEEDS_IO;
+        }
+        boolean isShared = SharedReads.join(read.sharingKey(), request, values, begun);
+        if (isShared || !ioAllowed && !plan.mayRunOnLoop()) {
+            request.begunMicros = begun;
+            return isShared ? Outcome.ASKED : Outcome.NEEDS_IO;
+        }
+        try {
+            coordinator.finishDecided(command, request.consistency, ioAllowed);
+        } catch (BlockNotCachedException e) { // others have to be asked
+            request.begunMicros = begun;
+            return Outcome.NEEDS_IO;
+        }
+        if (asked == null && !ioAllowed && !request.isTraced()) {
+            asked = worker.reads.ask(command, request.consistency);
+            if (asked != null) {
+                request.asked = asked;
+                request.begunMicros = begun;
+                return Outcome.ASKED;
+            }
+        }
+        try (RowAccess rows =
+                asked != null
+                        ? worker.reads.open(command, asked)
+                        : hasFailedHere
+                                ? worker.reads.openOnReplicas(command, request.consistency)
+                                : worker.reads.open(command, request.consistency, ioAllowed)) {
+            if (worker.select.execute(rows, body)) {
+                meter.read(worker, bound, read, request, worker.reads.looks() - looks, begun);
+                if (ioAllowed) {
+                    trace(read, worker, worker.reads.looks() - looks);
+                }
+                return Outcome.DONE;
+            }
+        } catch (BlockNotCachedException e) {
+            // Read again where the disk may be waited for.
+        } catch (CorruptSSTableException | UncheckedIOException e) {
+            if (hasFailedHere || !coordinator.mayReadElsewhere(e, read.table())) {
+                throw coordinator.readFailed(e, request.consistency);
+            }
+            if (ioAllowed) {
+                body.setLength(start);
+                worker.select.discardGroup();
+                return execute(worker, bound, read, request, values, body, true, true);
+            }
+        } catch (SSTableVersionException | ReplicaFormatException e) {
+            throw coordinator.readFailed(e, request.consistency);
+        }
+        body.setLength(start);
+        request.begunMicros = begun;
+        return Outcome.NEEDS_IO;
+    }
+
+    private Outcome readInTransaction(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Read read,
+            Request request,
+            ReadCommand command,
+            ByteWriter body) {
+        int start = body.length();
+        ReadCommand fixed = command.copy();
+        Consumer<Snapshot> reader =
+                snapshot -> {
+                    body.setLength(start);
+                    worker.select.discardGroup();
+                    var _ = worker.select.begin(read.plan(), request, read.table(), true);
+                    try (RowAccess rows = snapshot.open(fixed)) {
+                        var _ = worker.select.execute(rows, body);
+                    }
+                };
+        try {
+            var _ = coordinator.transactions().execute(new PartitionRead(fixed, reader));
+        } catch (CorruptSSTableException | SSTableVersionException | UncheckedIOException e) {
+            throw coordinator.readFailed(e, request.consistency);
+        }
+        meter.read(worker, bound, read, request, 0, request.begunMicros);
+        return Outcome.DONE;
+    }
+
+    private static void trace(Statement.Read read, Worker worker, int sstables) {
+        Trace trace = Trace.current();
+        if (trace != null) {
+            trace.add("Merged data from memtables and %d sstables".formatted(sstables));
+            trace.add(
+                    "Read %d live rows and %d tombstone cells of %s"
+                            .formatted(
+                                    worker.select.rowsRead(),
+                                    worker.select.tombstonesRead(),
+                                    read.plan().table()));
+        }
+    }
+
+    public Outcome readVirtual(
+            Worker worker,
+            Statement.ReadVirtual read,
+            Request request,
+            BoundValues values,
+            ByteWriter body,
+            boolean ioAllowed) {
+        if (!ioAllowed && read.table().waitsForDisk()) {
+            return Outcome.NEEDS_IO;
+        }
+        worker.startEvaluation(request, values, wallMicros.getAsLong());
+        try {
+            worker.select.executeVirtual(
+                    read.plan(),
+                    request,
+                    sink ->
+                            read.table()
+                                    .rows(table -> mayReadKeys(request.client, table), sink::row),
+                    ioAllowed,
+                    body);
+        } catch (BlockNotCachedException e) { // too many rows for an event loop
+            return Outcome.NEEDS_IO;
+        }
+        return Outcome.DONE;
+    }
+
+    private boolean mayReadKeys(ClientState client, TableSchema table) {
+        return client.isInternal()
+                || DataPermissions.mayReadKeys(table, schemas.current(), authorizer, client.role());
+    }
+
+    public Outcome readChanges(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.ReadChanges read,
+            Request request,
+            BoundValues values,
+            ByteWriter body) {
+        long begun = wallMicros.getAsLong();
+        worker.startEvaluation(request, values, begun);
+        ChangeQueries feeds = new ChangeQueries(coordinator.changeReader(), wallMicros);
+        worker.select.executeSupplied(
+                read.plan().select(),
+                request,
+                page -> feeds.fill(read.plan(), request, page),
+                body);
+        meter.read(worker, bound, read.asScan(), request, 0, begun);
+        return Outcome.DONE;
+    }
+
+    public Outcome explain(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Explain explain,
+            Request request,
+            BoundValues values,
+            ByteWriter body) {
+        worker.startEvaluation(request, values, wallMicros.getAsLong());
+        new ExplainExecution(explain, bound.schema(), worker, request)
+                .run(
+                        page -> {
+                            if (explain.statement() instanceof Statement.Read read) {
+                                read(worker, bound, read, request, values, page, true);
+                            } else if (explain.statement() instanceof Statement.ReadVirtual read) {
+                                readVirtual(worker, read, request, values, page, true);
+                            }
+                        },
+                        body);
+        return Outcome.DONE;
+    }
+}

@@ -1,0 +1,287 @@
+package io.helenus.engine.query.execution;
+
+import io.helenus.cql.CqlHighlighter;
+import io.helenus.cql.PasswordRedaction;
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.modification.MutationCollector;
+import io.helenus.engine.query.select.SelectExecution;
+import io.helenus.engine.query.statement.BatchPart;
+import io.helenus.engine.query.statement.Statement;
+import io.helenus.engine.util.metrics.Counts;
+import io.helenus.engine.util.metrics.Measure;
+import io.helenus.engine.util.metrics.NodeMetrics;
+import io.helenus.engine.util.metrics.Operation;
+import io.helenus.engine.util.metrics.RequestCounts;
+import io.helenus.engine.util.metrics.SlowQueries;
+import io.helenus.engine.util.metrics.TopPartitions;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+
+/// Records the metrics of finished requests: latencies, rows read, slow queries and top partitions. Any thread.
+public final class RequestMeter {
+    /// More event loops than these share the counts of all other threads.
+    private static final int SLOTS_MAX = 64;
+
+    private static final String UNKNOWN = "?";
+
+    /// More of a text than its line in the log has.
+    private static final int TEXT_CHARS_MAX = 4_000;
+
+    private final SlowQueries slow;
+    private final TopPartitions top;
+    private final LongSupplier wallMicros;
+    private final AtomicInteger lastSlot = new AtomicInteger(Counts.SHARED_SLOT);
+    private final Queue<Integer> freeSlots = new ConcurrentLinkedQueue<>();
+
+    public RequestMeter(NodeMetrics metrics, LongSupplier wallMicros) {
+        slow = metrics.slowQueries();
+        top = metrics.topPartitions();
+        this.wallMicros = wallMicros;
+    }
+
+    /// Where an event loop counts.
+    int takeSlot() {
+        Integer free = freeSlots.poll();
+        if (free != null) {
+            return free;
+        }
+        int next = lastSlot.incrementAndGet();
+        return next < SLOTS_MAX ? next : Counts.SHARED_SLOT;
+    }
+
+    void giveSlot(int slot) {
+        if (slot != Counts.SHARED_SLOT) {
+            freeSlots.add(slot);
+        }
+    }
+
+    /// Chooses the table, operation and consistency level under which the response is counted. Statements that read or
+    /// write no stored table are not counted.
+    public static void classify(Statement statement, Request request) {
+        if (statement instanceof Statement.Write write) {
+            classify(write, Operation.WRITE, request);
+        } else if (statement instanceof Statement.Read read) {
+            Operation operation = read.plan().mayRunOnLoop() ? Operation.READ : Operation.SCAN;
+            countIn(read.table(), operation, request);
+        } else if (statement instanceof Statement.ReadChanges read) {
+            countIn(read.plan().base(), Operation.SCAN, request);
+        } else if (statement instanceof Statement.Batch batch) {
+            for (int i = 0; i < batch.writes().size(); i++) {
+                classifyInBatch(batch.writes().get(i), i, request);
+            }
+        } else if (statement instanceof Statement.Transaction(var plan)) {
+            countIn(plan.tables().getFirst(), Operation.LWT, request);
+        }
+    }
+
+    /// A batch counts for the table of its first statement, and as an LWT if any statement is conditional.
+    public static void classifyInBatch(Statement.Write write, int index, Request request) {
+        if (index == 0 || write.isConditional()) {
+            classify(write, Operation.BATCH, request);
+        }
+    }
+
+    private static void classify(Statement.Write write, Operation unconditional, Request request) {
+        countIn(write.table(), write.isConditional() ? Operation.LWT : unconditional, request);
+    }
+
+    private static void countIn(ReplicatedTable table, Operation operation, Request request) {
+        request.recipient.countIn(
+                table.requests(), RequestCounts.kind(operation, request.consistency.code()));
+    }
+
+    /// A read has ended.
+    ///
+    /// @param sstables that it looked into
+    /// @param begunMicros when its execution began, for the last time
+    void read(
+            Worker worker,
+            Statement.Bound bound,
+            Statement.Read read,
+            Request request,
+            int sstables,
+            long begunMicros) {
+        long now = wallMicros.getAsLong();
+        long micros = now - begunMicros;
+        SelectExecution select = worker.select;
+        Counts counts = read.table().counts(worker.slot);
+        boolean isScan = !read.plan().mayRunOnLoop();
+        if (worker.slot == Counts.SHARED_SLOT) {
+            long all = request.begunMicros == 0 ? micros : now - request.begunMicros;
+            counts.add(isScan ? Measure.LOCAL_SCAN : Measure.LOCAL_READ, micros);
+            counts.add(isScan ? Measure.COORDINATOR_SCAN : Measure.COORDINATOR_READ, all);
+            micros = all;
+        } else {
+            counts.add(Measure.LOCAL_READ, micros);
+        }
+        request.elapsedMicros = micros;
+        counts.add(Measure.ROWS_PER_READ, select.rowsRead());
+        counts.add(Measure.TOMBSTONES_PER_READ, select.tombstonesRead());
+        counts.add(Measure.SSTABLES_PER_READ, sstables);
+        if (slow.isSlow(micros)) {
+            slow.add(
+                    PasswordRedaction.redact(bound.text()),
+                    request.client.remoteAddress(),
+                    micros,
+                    select.rowsReturned());
+        }
+        TopPartitions.Sample sample = top.running();
+        if (sample != null && !isScan) {
+            ByteWriter partition = select.lastPartition(read.plan());
+            if (partition.length() > RowKeys.PARTITION_KEY_OFFSET) {
+                sample.read(
+                        read.table().id(),
+                        partition.array(),
+                        RowKeys.PARTITION_KEY_OFFSET,
+                        RowKeys.partitionKeyLength(partition.array(), 0),
+                        now - begunMicros,
+                        select.rowsRead(),
+                        select.tombstonesRead(),
+                        sstables);
+            }
+        }
+    }
+
+    /// A read has been answered with the result of another one, whose cost is already counted.
+    void sharedRead() {
+        top.countSharedRead();
+    }
+
+    /// A write to one partition has ended.
+    ///
+    /// @return its duration in microseconds
+    public long write(
+            int slot,
+            ReplicatedTable table,
+            Statement.Bound bound,
+            ClientState client,
+            long begunMicros) {
+        long micros = wallMicros.getAsLong() - begunMicros;
+        count(slot, table, micros);
+        logIfSlow(bound, client, micros);
+        return micros;
+    }
+
+    private void logIfSlow(Statement.Bound write, ClientState client, long micros) {
+        if (slow.isSlow(micros)) {
+            slow.add(withoutValues(write.text()), client.remoteAddress(), micros, 1);
+        }
+    }
+
+    /// What is needed to count a batch when it has ended.
+    ///
+    /// @param tables of each partition that it writes to
+    public BatchEnd batch(
+            ReplicatedTable[] tables, List<BatchPart> parts, ClientState client, long begunMicros) {
+        return new BatchEnd(tables, parts.getFirst().bound(), parts.size(), client, begunMicros);
+    }
+
+    /// A batch that is being written.
+    public final class BatchEnd {
+        private final ReplicatedTable[] tables;
+        private final Statement.Bound first;
+        private final int statements;
+        private final ClientState client;
+        private final long begunMicros;
+
+        private BatchEnd(
+                ReplicatedTable[] tables,
+                Statement.Bound first,
+                int statements,
+                ClientState client,
+                long begunMicros) {
+            this.tables = tables;
+            this.first = first;
+            this.statements = statements;
+            this.client = client;
+            this.begunMicros = begunMicros;
+        }
+
+        public void count(int slot) {
+            long micros = wallMicros.getAsLong() - begunMicros;
+            for (ReplicatedTable table : tables) {
+                RequestMeter.count(slot, table, micros);
+            }
+            if (slow.isSlow(micros)) {
+                String text = withoutValues(first.text());
+                slow.add(
+                        statements == 1 ? text : "batch of %d: %s".formatted(statements, text),
+                        client.remoteAddress(),
+                        micros,
+                        statements);
+            }
+        }
+    }
+
+    /// A conditional write has ended, applied or not.
+    ///
+    /// @param begunMicros when it came
+    public void conditional(int slot, ReplicatedTable table, long begunMicros) {
+        table.counts(slot).add(Measure.CONDITIONAL_WRITE, wallMicros.getAsLong() - begunMicros);
+    }
+
+    /// A transaction has committed; it counts as an LWT of its first table.
+    public void transaction(
+            ReplicatedTable table, Statement.Bound bound, Request request, long begunMicros) {
+        conditional(Counts.SHARED_SLOT, table, begunMicros);
+        request.elapsedMicros = wallMicros.getAsLong() - begunMicros;
+        logIfSlow(bound, request.client, request.elapsedMicros);
+    }
+
+    private static void count(int slot, ReplicatedTable table, long micros) {
+        Counts counts = table.counts(slot);
+        counts.add(Measure.LOCAL_WRITE, micros);
+        if (slot == Counts.SHARED_SLOT) {
+            counts.add(Measure.COORDINATOR_WRITE, micros);
+        }
+    }
+
+    /// Tells whoever samples partitions of a write.
+    public void sample(ReplicatedTable table, ByteWriter partitionKey, int bytes) {
+        TopPartitions.Sample sample = top.running();
+        if (sample != null) {
+            sample.write(table.id(), partitionKey.array(), 0, partitionKey.length(), bytes);
+        }
+    }
+
+    public void sample(MutationCollector mutations) {
+        for (int i = 0; i < mutations.count(); i++) {
+            sample(mutations.table(i), mutations.key(i), mutations.length(i));
+        }
+    }
+
+    /// What is written may be secret, so its constants become question marks.
+    public static String withoutValues(String whole) {
+        String text = whole.length() <= TEXT_CHARS_MAX ? whole : beginning(whole);
+        StringBuilder out = new StringBuilder();
+        int at = 0;
+        for (CqlHighlighter.Span span : CqlHighlighter.highlight(text)) {
+            switch (span.kind()) {
+                case STRING, NUMBER, CONSTANT, ERROR, COMMENT -> {
+                    out.append(text, at, span.start()).append(UNKNOWN);
+                    at = span.end();
+                }
+                case KEYWORD, TYPE, NAME, QUOTED_NAME, MARKER, SYMBOL -> {
+                    // They say what is done.
+                }
+            }
+        }
+        return out.append(text, at, text.length()).toString();
+    }
+
+    /// Ends where a constant may not be cut into what looks like names.
+    private static String beginning(String text) {
+        int end = TEXT_CHARS_MAX;
+        while (end > 0 && " ,(".indexOf(text.charAt(end - 1)) < 0) {
+            end--;
+        }
+        return text.substring(0, end) + "…";
+    }
+}

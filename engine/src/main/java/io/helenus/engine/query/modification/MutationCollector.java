@@ -1,0 +1,191 @@
+package io.helenus.engine.query.modification;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.replication.ratelimit.PartitionAdmission;
+import io.helenus.engine.replication.write.MutationBatch;
+import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.sstable.model.ByteWriter;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Collects the writes of a batch into one mutation per table and partition, so that readers see all writes to a
+/// partition at once. Reused; one thread.
+public final class MutationCollector implements MutationTarget, PartitionAdmission.Partitions {
+    private static final int PART_BYTES = 256; // its objects, the mutation's bytes apart
+
+    /// A part with its first buffers, and what the coordinator keeps for a mutation until replicas respond.
+    private static final int NEW_PART_BYTES = 1024;
+
+    private static final class Part {
+        final ByteWriter bytes = Charge.writer(128, "mutations");
+        final MutationWriter writer = new MutationWriter(bytes);
+        final ByteWriter key = Charge.writer(64, "mutations");
+        ReplicatedTable table;
+
+        Part(ReplicatedTable table) {
+            this.table = table;
+        }
+    }
+
+    private final List<Part> parts = new ArrayList<>();
+    private final Map<Long, List<Part>> byToken = new HashMap<>();
+    private final MutationBatch batch = new MutationBatch();
+    private int count;
+    private long heldBytes;
+    private long schemaEpoch;
+    private @Nullable ReplicatedTable into;
+
+    public void start(long epoch) {
+        schemaEpoch = epoch;
+        count = 0;
+        byToken.clear();
+        into = null;
+    }
+
+    /// The following writes are of this table.
+    public MutationCollector into(ReplicatedTable table) {
+        into = table;
+        return this;
+    }
+
+    @Override
+    public MutationWriter partition(
+            TableSchema table, long token, byte[] key, int offset, int length) {
+        ReplicatedTable current = into;
+        if (current == null) {
+            throw new IllegalStateException("No table was given");
+        }
+        List<Part> same = byToken.computeIfAbsent(token, _ -> new ArrayList<>(1));
+        for (Part part : same) {
+            if (part.table.isSame(current)
+                    && Arrays.equals(
+                            part.key.array(), 0, part.key.length(), key, offset, offset + length)) {
+                return part.writer;
+            }
+        }
+        if (count == parts.size()) {
+            Charge.memory(NEW_PART_BYTES, "mutations");
+            parts.add(new Part(current));
+        }
+        Part part = parts.get(count++);
+        part.table = current;
+        part.key.clear().writeBytes(key, offset, length);
+        part.writer.begin(schemaEpoch, token, key, offset, length);
+        same.add(part);
+        return part.writer;
+    }
+
+    /// Mutations as Cassandra counts them: those to one key in tables of one keyspace are one.
+    public int mutations() {
+        return isOneTable() ? count : distinct(true);
+    }
+
+    /// Different partition keys, whatever table they are in.
+    public int keys() {
+        return isOneTable() ? count : distinct(false);
+    }
+
+    private boolean isOneTable() {
+        for (int i = 1; i < count; i++) {
+            if (!parts.get(i).table.isSame(parts.get(0).table)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private int distinct(boolean byKeyspace) {
+        record Target(String keyspace, ByteBuffer key) {}
+        Set<Target> targets = new HashSet<>();
+        for (int i = 0; i < count; i++) {
+            Part part = parts.get(i);
+            ByteBuffer key = ByteBuffer.wrap(part.key.array(), 0, part.key.length());
+            targets.add(new Target(byKeyspace ? part.table.keyspace() : "", key));
+        }
+        return targets.size();
+    }
+
+    /// Bytes of all mutations as they are encoded.
+    public long encodedBytes() {
+        long bytes = 0;
+        for (int i = 0; i < count; i++) {
+            bytes += parts.get(i).bytes.length();
+        }
+        return bytes;
+    }
+
+    /// Bytes of all mutations as `size` counts them.
+    public long bytes(MutationSize size) {
+        long bytes = 0;
+        for (int i = 0; i < count; i++) {
+            ByteWriter mutation = parts.get(i).bytes;
+            bytes += size.of(mutation.array(), 0, mutation.length());
+        }
+        return bytes;
+    }
+
+    /// What was gathered; empty mutations are left out. Good until the next [#start].
+    public MutationBatch finish() {
+        batch.clear();
+        for (int i = 0; i < count; i++) {
+            Part part = parts.get(i);
+            if (!part.writer.isEmpty()) {
+                batch.add(part.table, part.bytes);
+            }
+        }
+        return batch;
+    }
+
+    /// The table of each mutation.
+    public ReplicatedTable[] tables() {
+        ReplicatedTable[] tables = new ReplicatedTable[count];
+        for (int i = 0; i < count; i++) {
+            tables[i] = parts.get(i).table;
+        }
+        return tables;
+    }
+
+    @Override
+    public int count() {
+        return count;
+    }
+
+    @Override
+    public ReplicatedTable table(int index) {
+        return parts.get(index).table;
+    }
+
+    @Override
+    public ByteWriter key(int index) {
+        return parts.get(index).key;
+    }
+
+    public int length(int index) {
+        return parts.get(index).bytes.length();
+    }
+
+    /// Lets go of tables and of other threads' bytes.
+    public void release() {
+        batch.clear();
+        byToken.clear();
+        long sum = 0;
+        for (Part part : parts) {
+            sum += PART_BYTES + part.bytes.array().length;
+        }
+        heldBytes = sum;
+    }
+
+    /// What its parts hold on to, from batch to batch.
+    public long bytes() {
+        return heldBytes;
+    }
+}

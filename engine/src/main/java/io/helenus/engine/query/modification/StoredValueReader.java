@@ -1,0 +1,101 @@
+package io.helenus.engine.query.modification;
+
+import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.query.plan.StoredValues;
+import io.helenus.engine.replication.read.PositionRange;
+import io.helenus.engine.replication.read.ReadCommand;
+import io.helenus.engine.replication.read.RowAccess;
+import io.helenus.engine.schema.ColumnSchema;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowCursor;
+import io.helenus.sstable.model.RowReader;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads the stored values that a write depends on. Used by one statement, on a thread that may block.
+public final class StoredValueReader implements StoredValues {
+    private final Function<ReadCommand, RowAccess> reads;
+    private final ReplicatedTable table;
+    private final ReadCommand command = new ReadCommand();
+    private final long nowSeconds;
+    private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
+
+    public StoredValueReader(
+            Function<ReadCommand, RowAccess> reads, ReplicatedTable table, long nowSeconds) {
+        this.reads = reads;
+        this.table = table;
+        this.nowSeconds = nowSeconds;
+    }
+
+    @Override
+    public List<Element> elements(ByteWriter partition, ByteWriter position, ColumnSchema column) {
+        List<Element> elements = new ArrayList<>();
+
+        read(
+                partition,
+                position,
+                column,
+                () -> {
+                    byte[] array = reader.elementArray();
+                    int first = reader.firstElement(0);
+                    for (int i = first; i < first + reader.elementCount(0); i++) {
+                        elements.add(
+                                new Element(
+                                        copy(array, reader.pathOffset(i), reader.pathLength(i)),
+                                        copy(
+                                                array,
+                                                reader.elementOffset(i),
+                                                reader.elementLength(i))));
+                    }
+                });
+        return elements;
+    }
+
+    @Override
+    public byte @Nullable [] value(ByteWriter partition, ByteWriter position, ColumnSchema column) {
+        List<byte[]> found = new ArrayList<>(1);
+
+        read(
+                partition,
+                position,
+                column,
+                () -> {
+                    if (reader.cellLength(0) >= 0) {
+                        found.add(
+                                copy(
+                                        reader.cellArray(),
+                                        reader.cellOffset(0),
+                                        reader.cellLength(0)));
+                    }
+                });
+        return found.isEmpty() ? null : found.getFirst();
+    }
+
+    /// Reads the column of one row.
+    ///
+    /// @param take looks at the reader if the row is there
+    private void read(
+            ByteWriter partition, ByteWriter position, ColumnSchema column, Runnable take) {
+        int[] slots = new int[column.id() + 1];
+        Arrays.fill(slots, RowReader.UNWANTED);
+        slots[column.id()] = 0;
+        byte[] row = Arrays.copyOf(position.array(), position.length());
+        command.partition(table, null, List.of(PositionRange.row(row)), false)
+                .writeBytes(partition.array(), 0, partition.length());
+        try (RowAccess rows = reads.apply(command);
+                RowCursor cursor = rows.range(0, 0)) {
+            reader.open(cursor, false, slots, 1, true, nowSeconds);
+            while (reader.next()) {
+                take.run();
+            }
+        }
+    }
+
+    private static byte[] copy(byte[] array, int offset, int length) {
+        return Arrays.copyOfRange(array, offset, offset + length);
+    }
+}

@@ -1,0 +1,247 @@
+package io.helenus.engine.query.processor;
+
+import io.helenus.cql.CqlParser;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.SchemaAuthority;
+import io.helenus.engine.query.Tables;
+import io.helenus.engine.query.result.ResultKind;
+import io.helenus.engine.query.result.ResultMetadata;
+import io.helenus.engine.query.stale.StaleValueGuard;
+import io.helenus.engine.query.statement.Statement;
+import io.helenus.engine.query.statement.StatementBinder;
+import io.helenus.engine.schema.Schema;
+import io.helenus.engine.schema.SchemaChange;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.HexFormat;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Prepares statements, keeps them bound to the current schema, and evicts those whose tables were dropped. Any thread.
+final class Preparation {
+    /// Of the texts of all prepared statements, which take several times as much with all that belongs
+    /// to them.
+    private static final long PREPARED_CHARS_MAX = 16 << 20;
+
+    private final SchemaAuthority schemas;
+    private final Tables tables;
+    private final PreparedStatements prepared;
+    private final QueryProcessor.PreparedStore preparedStore;
+    private final LongSupplier wallMicros;
+    private final AtomicInteger changes = new AtomicInteger();
+
+    /// @param preparedMax how many are kept
+    Preparation(
+            SchemaAuthority schemas,
+            Tables tables,
+            QueryProcessor.PreparedStore preparedStore,
+            LongSupplier wallMicros,
+            int preparedMax) {
+        this.schemas = schemas;
+        this.tables = tables;
+        this.preparedStore = preparedStore;
+        this.wallMicros = wallMicros;
+        prepared = new PreparedStatements(preparedMax, PREPARED_CHARS_MAX);
+    }
+
+    /// The statement with the id of [PreparedId#BYTES] bytes; null if there is none.
+    @Nullable PreparedStatement get(byte[] array, int offset) {
+        return prepared.get(PreparedId.of(array, offset));
+    }
+
+    /// Of two threads that prepare the same text one wins. The answer goes to `body`.
+    PreparedStatement prepare(String text, Request request, ByteWriter body) {
+        String keyspace = request.effectiveKeyspace();
+        PreparedStatement statement = known(keyspace, text);
+        boolean isNew = statement == null;
+        if (statement == null) {
+            statement = parse(keyspace, text);
+            if (statement.keyspace() != null
+                    && (request.keyspace != null || request.client.warnsOfUse())) {
+                warnOfUse(statement, keyspace, request);
+            }
+            statement = prepared.add(statement);
+        }
+        PreparedStatement.Binding binding = bound(statement);
+        if (isNew || binding.change() != 0) {
+            preparedStore.save(statement.id(), statement.keyspace(), text, binding.knownMetadata());
+        }
+        if (binding.change() != 0) {
+            statement.preparedAt(binding.change());
+            if (statement.hasAlteredMarkers()
+                    && !request.client.preparedAnew().knows(statement.place(), binding.change())) {
+                request.client.staleValueGuard().open(wallMicros.getAsLong() / 1000);
+            }
+            request.client.preparedAnew().prepared(statement.place(), binding.change());
+        }
+        writePrepared(statement, binding, request.protocolVersion, body);
+        return statement;
+    }
+
+    /// The statement if it is there and can still be bound.
+    private @Nullable PreparedStatement known(@Nullable String keyspace, String text) {
+        PreparedStatement statement = prepared.get(PreparedId.of(null, text));
+        if (keyspace != null && (statement == null || !statement.namesKeyspaces())) {
+            statement = prepared.get(PreparedId.of(keyspace, text));
+        }
+        return statement != null && isCurrent(statement) ? statement : null;
+    }
+
+    /// @param inUse the keyspace that the client has in use
+    private static void warnOfUse(
+            PreparedStatement statement, @Nullable String inUse, Request request) {
+        request.warn(
+                ("`USE <keyspace>` with prepared statements is considered to be an anti-pattern due to"
+                                + " ambiguity in non-qualified table names. Please consider removing"
+                                + " instances of `Session#setKeyspace(<keyspace>)`,"
+                                + " `Session#execute(\"USE <keyspace>\")` and"
+                                + " `cluster.newSession(<keyspace>)` from your code, and always use"
+                                + " fully qualified table names (e.g. <keyspace>.<table>). Keyspace"
+                                + " used: %s, statement keyspace: %s, statement id: %s")
+                        .formatted(
+                                inUse,
+                                statement.keyspace(),
+                                HexFormat.of().formatHex(statement.id())));
+    }
+
+    private boolean isCurrent(PreparedStatement statement) {
+        try {
+            var _ = bound(statement);
+            return true;
+        } catch (CqlException.Unprepared e) {
+            return false;
+        }
+    }
+
+    /// Bound to the current schema; one that cannot be is forgotten.
+    PreparedStatement.Binding bound(PreparedStatement statement) {
+        try {
+            return statement.bound(schemas.current(), tables);
+        } catch (CqlException.Unprepared e) {
+            forget(statement);
+            throw e;
+        }
+    }
+
+    /// Bound to the current schema, for a client that sends values or expects rows as it was told when it
+    /// prepared the statement.
+    ///
+    /// @throws CqlException.Unprepared if what it was told is no longer true
+    PreparedStatement.Binding boundFor(PreparedStatement statement, Request request) {
+        PreparedStatement.Binding binding = bound(statement);
+        int change = binding.changeToKnow(request.protocolVersion);
+        if (change != 0 && !request.client.preparedAnew().knows(statement.place(), change)) {
+            requirePreparedAnew(statement, change, request.client);
+        }
+        return binding;
+    }
+
+    /// Like [#boundFor], with the checks and warnings of an `EXECUTE`.
+    Statement.Bound bindForExecute(PreparedStatement statement, Request request) {
+        PreparedStatement.Binding binding = boundFor(statement, request);
+        var _ = checkForStaleValues(statement, request.values, request.client);
+        String inUse = request.client.keyspace();
+        if (statement.keyspace() != null
+                && !statement.keyspace().equals(inUse)
+                && !(binding.bound().statement() instanceof Statement.Batch)
+                && request.client.warnsOfUse()) {
+            warnOfUse(statement, inUse, request);
+        }
+        if (request.protocolVersion < 5 && binding.change() != 0) {
+            request.skipMetadata = false; // some drivers keep the metadata of the first PREPARE
+        }
+        return binding.bound();
+    }
+
+    private void requirePreparedAnew(PreparedStatement statement, int change, ClientState client) {
+        boolean preparedSince = statement.preparedAt() >= change;
+        long nowMillis = wallMicros.getAsLong() / 1000;
+        if (client.preparedAnew().refuses(statement.place(), change, preparedSince, nowMillis)) {
+            throw new CqlException.Unprepared(statement.id());
+        }
+    }
+
+    /// Refuses values that the client may have encoded before it prepared the statement again; see
+    /// [io.helenus.engine.query.stale].
+    ///
+    /// @return whether the values are suspect but were accepted, which settles the rest of a batch
+    /// @throws CqlException.Unprepared to make the client encode them again
+    boolean checkForStaleValues(
+            PreparedStatement statement, BoundValues values, ClientState client) {
+        StaleValueGuard guard = client.staleValueGuard();
+        if (!guard.mayBeOpen()
+                || !guard.isOpen(wallMicros.getAsLong() / 1000)
+                || !statement.lacksNewFields(values)) {
+            return false;
+        }
+        if (guard.refuses((long) statement.place() << Integer.SIZE | values.checksum())) {
+            throw new CqlException.Unprepared(statement.id());
+        }
+        return true;
+    }
+
+    private void forget(PreparedStatement statement) {
+        prepared.remove(statement);
+        preparedStore.forget(statement.id());
+    }
+
+    /// A statement that names the keyspaces of all its tables has one id, whatever keyspace is in use:
+    /// drivers that prepare it again on another connection count on that.
+    private PreparedStatement parse(@Nullable String currentKeyspace, String text) {
+        CqlParser.Parsed parsed = StatementBinder.parse(text);
+        String keyspace =
+                StatementBinder.namesKeyspaces(parsed.statement()) ? null : currentKeyspace;
+        Statement.Bound bound =
+                new StatementBinder(schemas.current(), tables, keyspace).bind(parsed, text);
+        PreparedId id = PreparedId.of(keyspace, text);
+        byte[] known = preparedStore.knownMetadata(id.bytes());
+        return new PreparedStatement(id, text, keyspace, parsed, bound, known, changes);
+    }
+
+    /// Takes back a statement that was prepared before a restart. One that no longer fits the schema is
+    /// left out: its clients will be told to prepare it again, and then why they cannot.
+    void restore(@Nullable String keyspace, String text) {
+        try {
+            var _ = prepared.add(parse(keyspace, text));
+        } catch (CqlException e) {
+            preparedStore.forget(PreparedId.of(keyspace, text).bytes());
+        }
+    }
+
+    private static void writePrepared(
+            PreparedStatement statement,
+            PreparedStatement.Binding binding,
+            int version,
+            ByteWriter body) {
+        body.writeInt(ResultKind.PREPARED);
+        body.writeShort(PreparedId.BYTES).writeBytes(statement.id());
+        if (version >= 5) {
+            byte[] id = binding.metadata().result();
+            body.writeShort(id.length).writeBytes(id);
+        }
+        PreparedMetadata.writeMarkers(body, binding.bound(), version);
+        ResultMetadata metadata = binding.bound().statement().resultMetadata();
+        if (metadata == null) {
+            ResultMetadata.writeNone(body);
+        } else {
+            metadata.write(body, version, false, null, null);
+        }
+    }
+
+    /// Statements on tables that are gone: a restart would take them for prepared on others of the same
+    /// names.
+    void forgetDropped(@Nullable SchemaChange change) {
+        if (change == null || change.kind() != SchemaChange.Kind.DROPPED) {
+            return;
+        }
+        Schema schema = schemas.current();
+        for (PreparedStatement statement : prepared.all()) {
+            if (!statement.hasTables(schema)) {
+                forget(statement);
+            }
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package io.helenus.engine.query.processor;
+
+import io.helenus.cql.PasswordRedaction;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.query.PrefetchQueue;
+import io.helenus.engine.query.Request;
+import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.query.term.ColumnSpec;
+import io.helenus.engine.query.value.TimeUuids;
+import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.types.NativeType;
+import io.helenus.engine.util.tracing.Trace;
+import io.helenus.engine.util.tracing.TraceSampling;
+import io.helenus.sstable.model.ByteWriter;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/// Traces the requests that ask for it, and a sample of the others if the operator has enabled sampling. Any thread.
+///
+/// A traced request runs on a thread that may block. Its response is sent after the trace is stored, because drivers
+/// read the trace at once and retry only for some milliseconds.
+public final class TracedRequests implements RequestHandler {
+    private static final int MAX_VALUE_CHARS = 1000;
+
+    private final QueryProcessor queries;
+    private final TraceTables store;
+    private final TimeUuids ids;
+    private final LongSupplier nanoTime;
+    private final LongSupplier wallMicros;
+    private final TraceSampling sampling;
+
+    /// @param store keeps what was traced
+    /// @param nanoTime monotonic
+    /// @param wallMicros microseconds since 1970
+    public TracedRequests(
+            QueryProcessor queries,
+            TraceTables store,
+            TimeUuids ids,
+            LongSupplier nanoTime,
+            LongSupplier wallMicros,
+            TraceSampling sampling) {
+        this.queries = queries;
+        this.store = store;
+        this.ids = ids;
+        this.nanoTime = nanoTime;
+        this.wallMicros = wallMicros;
+        this.sampling = sampling;
+    }
+
+    private boolean isTraced(Request request, boolean ioAllowed) {
+        if (request.tracing || request.isSampled) {
+            return true;
+        }
+        if (!ioAllowed && sampling.takesNext()) {
+            request.isSampled = true;
+            return true;
+        }
+        return false;
+    }
+
+    @Override
+    public Outcome query(
+            String text, Request request, ByteWriter body, boolean ioAllowed, Completion later) {
+        if (!isTraced(request, ioAllowed)) {
+            return queries.query(text, request, body, ioAllowed, later);
+        }
+        if (!ioAllowed) {
+            return Outcome.NEEDS_IO;
+        }
+        String shown = PasswordRedaction.redact(text);
+        Session session = new Session("Execute CQL3 query", shown, request, later);
+        session.trace.add("Parsing " + shown);
+        return session.run(end -> queries.query(text, request, body, true, end), body);
+    }
+
+    @Override
+    public Prepared prepare(String text, Request request, ByteWriter body) {
+        return queries.prepare(text, request, body);
+    }
+
+    @Override
+    public @Nullable Prepared prepared(byte[] array, int offset, int length) {
+        return queries.prepared(array, offset, length);
+    }
+
+    @Override
+    public boolean prefetch(PrefetchQueue queue) {
+        return queries.prefetch(queue);
+    }
+
+    @Override
+    public Outcome execute(
+            Prepared statement,
+            Request request,
+            ByteWriter body,
+            boolean ioAllowed,
+            Completion later) {
+        if (!isTraced(request, ioAllowed)) {
+            return queries.execute(statement, request, body, ioAllowed, later);
+        }
+        if (!ioAllowed) {
+            return Outcome.NEEDS_IO;
+        }
+        Session session =
+                new Session(
+                        "Execute CQL3 prepared query",
+                        PasswordRedaction.redact(statement.text()),
+                        request,
+                        later);
+        if (statement instanceof PreparedStatement prepared) {
+            session.addValues(prepared.markers(), request.values);
+        }
+        return session.run(end -> queries.execute(statement, request, body, true, end), body);
+    }
+
+    @Override
+    public Outcome batch(
+            BatchKind kind,
+            List<BatchEntry> entries,
+            Request request,
+            ByteWriter body,
+            boolean ioAllowed,
+            Completion later) {
+        if (!isTraced(request, ioAllowed)) {
+            return queries.batch(kind, entries, request, body, ioAllowed, later);
+        }
+        if (!ioAllowed) {
+            return Outcome.NEEDS_IO;
+        }
+        return new Session("Execute batch of CQL3 queries", null, request, later)
+                .run(end -> queries.batch(kind, entries, request, body, true, end), body);
+    }
+
+    private interface Execution {
+        Outcome run(Completion later);
+    }
+
+    /// One request. Ends once, when it is answered.
+    private final class Session implements Completion {
+        final Trace trace = new Trace(nanoTime);
+        private final String activity;
+        private final Request request;
+        private final Completion later;
+        private final UUID id = new UUID(ids.nextMostSignificant(), ids.leastSignificant());
+        private final long begunMicros = wallMicros.getAsLong();
+        private final Map<String, String> parameters = new LinkedHashMap<>();
+        private Outcome outcome = Outcome.LATER;
+
+        Session(String activity, @Nullable String text, Request request, Completion later) {
+            this.activity = activity;
+            this.request = request;
+            this.later = later;
+            parameters.put("consistency_level", request.consistency.name());
+            if (request.pageSize > 0) {
+                parameters.put("page_size", Integer.toString(request.pageSize));
+            }
+            if (text != null) {
+                parameters.put("query", text);
+            }
+            parameters.put("serial_consistency_level", request.serialConsistency.name());
+            if (request.tracing) {
+                request.tracingId(id);
+            }
+        }
+
+        /// Adds what was bound, as literals, in the order of the markers: `bound_var_0_id`.
+        void addValues(List<ColumnSpec> markers, BoundValues values) {
+            for (int i = 0; i < markers.size(); i++) {
+                ColumnSpec marker = markers.get(i);
+                int at = values.named() ? values.indexOf(marker.name()) : i;
+                if (at >= 0 && at < values.count()) {
+                    parameters.put(
+                            "bound_var_" + i + "_" + marker.name(), text(marker, values, at));
+                }
+            }
+        }
+
+        private static String text(ColumnSpec marker, BoundValues values, int index) {
+            if (values.isUnset(index)) {
+                return "<unset>";
+            }
+            byte[] value = values.copy(index);
+            String text;
+            try {
+                if (value != null) {
+                    marker.type().validate(value);
+                }
+                text = PasswordRedaction.withoutHashes(marker.type().format(value));
+            } catch (InvalidValueException e) {
+                text = NativeType.BLOB.format(value); // the statement is about to fail with it
+            }
+            return text.length() <= MAX_VALUE_CHARS
+                    ? text
+                    : text.substring(0, MAX_VALUE_CHARS) + "...'";
+        }
+
+        /// @param body gets the answer of what need not wait
+        /// @return always that it will be told later: when the trace can be read, too
+        Outcome run(Execution execution, ByteWriter body) {
+            try {
+                trace.run(() -> outcome = execution.run(this));
+            } catch (CqlException e) {
+                failed(e);
+                return Outcome.LATER;
+            }
+            if (outcome == Outcome.DONE) {
+                done(body.toArray(), request.warnings());
+            }
+            return Outcome.LATER;
+        }
+
+        private void end(Runnable answer) {
+            store.keep(
+                    new TraceTables.Session(
+                            id,
+                            request.client.remoteAddress(),
+                            activity,
+                            Map.copyOf(parameters),
+                            begunMicros,
+                            TimeUnit.NANOSECONDS.toMicros(trace.elapsedNanos())),
+                    trace,
+                    answer);
+        }
+
+        @Override
+        public void done(byte[] body, List<String> warnings) {
+            end(() -> later.done(body, warnings));
+        }
+
+        @Override
+        public void failed(CqlException error) {
+            trace.add(PasswordRedaction.withoutHashes("Request failed: " + error.getMessage()));
+            end(() -> later.failed(error));
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.helenus.engine.query.statement;
+
+import io.helenus.engine.cluster.auth.Authorizer;
+import io.helenus.engine.cluster.auth.Permission;
+import io.helenus.engine.cluster.auth.Resource;
+import io.helenus.engine.query.ClientState;
+import io.helenus.engine.query.access.Requirement;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The permissions of a bound statement. Every [Statement.Bound] has them, so no statement can be bound without
+/// declaring what it needs. Any thread.
+public final class StatementAccess {
+    private final Requirement requirement;
+    private final @Nullable Masked masked;
+
+    StatementAccess(Requirement requirement) {
+        this.requirement = requirement;
+        masked = null;
+    }
+
+    /// For a statement that returns values of a table with masked columns.
+    ///
+    /// @param bindMasked binds the statement again, for clients without UNMASK on the table
+    StatementAccess(Requirement requirement, Resource table, Supplier<Statement.Bound> bindMasked) {
+        this.requirement = requirement;
+        masked = new Masked(table, bindMasked);
+    }
+
+    /// Checks a client's permissions against the current roles, without allocating.
+    ///
+    /// @return what the client may execute: the statement, or its variant that masks columns
+    /// @throws io.helenus.engine.error.CqlException UNAUTHORIZED if it lacks a permission
+    public static Statement.Bound authorize(
+            Statement.Bound bound, ClientState client, Authorizer authorizer) {
+        if (!authorizer.checksPermissions() || client.isInternal()) {
+            return bound;
+        }
+        String role = client.role();
+        bound.access().requirement.check(authorizer, role);
+        Masked masked = bound.access().masked;
+        return masked == null || authorizer.allows(role, Permission.UNMASK, masked.table)
+                ? bound
+                : masked.bound();
+    }
+
+    /// The masking variant, bound on first use. Threads that race bind equal ones.
+    private static final class Masked {
+        private final Resource table;
+        private final Supplier<Statement.Bound> binder;
+        private volatile Statement.@Nullable Bound bound;
+
+        Masked(Resource table, Supplier<Statement.Bound> binder) {
+            this.table = table;
+            this.binder = binder;
+        }
+
+        Statement.Bound bound() {
+            Statement.Bound known = bound;
+            if (known == null) {
+                known = binder.get();
+                bound = known;
+            }
+            return known;
+        }
+    }
+}

@@ -1,0 +1,6 @@
+/// Statements that are bound to a schema, each with its plan, its required permissions and its `WriteRoute`. The query
+/// processor binds a statement once, and all threads share it.
+@NullMarked
+package io.helenus.engine.query.statement;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,6 @@
+/// The change feed across replicas: `capture` marks writes as changes, `horizon` orders them, and `read` merges them.
+/// The rows of the log are in `storage.changefeed`, and `SELECT … FROM CHANGES OF` is in `query.changefeed`.
+@NullMarked
+package io.helenus.engine.replication.changefeed;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,115 @@
+package io.helenus.engine.server.admin.routes;
+
+import io.helenus.engine.cluster.gossip.GossipNode;
+import io.helenus.engine.cluster.messaging.PeerStatistics;
+import io.helenus.engine.cluster.messaging.VerbStatistics;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.json.Json;
+import io.helenus.gossip.exchange.NodeView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+
+/// The routes that show each node's gossip state and internode message statistics, and enable or disable gossip.
+final class GossipRoutes {
+    private final NodeControl node;
+
+    GossipRoutes(NodeControl node) {
+        this.node = node;
+    }
+
+    List<AdminRoute> routes() {
+        return List.of(
+                new AdminRoute("GET", "/v1/gossip", Set.of(), _ -> gossip()),
+                AdminRoute.post("/v1/gossip/enable", _ -> setGossiping(true)),
+                AdminRoute.post("/v1/gossip/disable", _ -> setGossiping(false)),
+                AdminRoute.get("/v1/messages", _ -> messages()));
+    }
+
+    private CompletionStage<Json> setGossiping(boolean wanted) {
+        return node.setGossiping(wanted)
+                .thenApply(_ -> Json.object().put("running", node.isGossiping()));
+    }
+
+    private Json messages() {
+        List<Json> peers = node.messages().stream().map(GossipRoutes::of).toList();
+        List<Json> verbs = node.verbs().stream().map(GossipRoutes::of).toList();
+        return Json.object()
+                .put("mode", node.mode())
+                .put("peers", new Json.Items(peers))
+                .put("verbs", new Json.Items(verbs));
+    }
+
+    private static Json of(VerbStatistics messages) {
+        return Json.object()
+                .put("name", messages.verb().name())
+                .put("sent", messages.sent())
+                .put("received", messages.received())
+                .put("dropped", messages.dropped());
+    }
+
+    private static Json of(PeerStatistics peer) {
+        return Json.object().put("peer", peer.peer().toString()).put("lanes", lanes(peer));
+    }
+
+    private static Json lanes(PeerStatistics peer) {
+        List<Json> lanes = new ArrayList<>();
+        for (PeerStatistics.LaneStatistics lane : peer.lanes()) {
+            Json.Members dropped = Json.object();
+            new TreeMap<>(lane.dropped())
+                    .forEach((reason, count) ->
+                            dropped.put(reason.name().toLowerCase(Locale.ROOT), count));
+            lanes.add(
+                    Json.object()
+                            .put("name", lane.name())
+                            .put("connected", lane.connected())
+                            .put("connections", lane.connections())
+                            .put("queued", lane.queued())
+                            .put("queued_bytes", lane.queuedBytes())
+                            .put("sent", lane.sent())
+                            .put("sent_bytes", lane.sentBytes())
+                            .put("dropped", dropped)
+                            .put("received", lane.received())
+                            .put("received_bytes", lane.receivedBytes())
+                            .put("received_expired", lane.receivedExpired()));
+        }
+        return new Json.Items(lanes);
+    }
+
+    private CompletionStage<Json> gossip() {
+        return node.gossip()
+                .thenApply(nodes ->
+                        Json.object()
+                                .put(
+                                        "nodes",
+                                        new Json.Items(nodes.stream().map(this::of).toList())));
+    }
+
+    private Json of(GossipNode known) {
+        NodeView view = known.view();
+        List<Json> states =
+                GossipStates.of(known, node.cluster().state()).stream()
+                        .map(GossipRoutes::state)
+                        .toList();
+        Json.Members described =
+                Json.object()
+                        .put("address", view.endpoint().address().getHostAddress())
+                        .put("port", view.endpoint().port())
+                        .put("up", view.up())
+                        .put("generation", view.generation())
+                        .put("heartbeat", view.heartbeat())
+                        .put("states", new Json.Items(states));
+        return known.phi() == null ? described : described.put("phi", known.phi().doubleValue());
+    }
+
+    private static Json state(GossipStates.State state) {
+        return Json.object()
+                .put("name", state.name())
+                .put("version", state.version())
+                .put("value", state.value());
+    }
+}

@@ -1,0 +1,193 @@
+package io.helenus.engine.server.admin.routes;
+
+import io.helenus.engine.replication.hints.HintLoss;
+import io.helenus.engine.replication.hints.HintRules;
+import io.helenus.engine.replication.hints.HintStatistics;
+import io.helenus.engine.replication.hints.Hints;
+import io.helenus.engine.replication.hints.PendingHints;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.ClusterView;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.json.Json;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// The routes of hinted handoff: list and delete pending hints, and enable, pause or throttle the handoff.
+final class HintRoutes {
+    private static final long KIB = 1 << 10;
+    private static final long THROTTLE_KIB_MAX = Integer.MAX_VALUE;
+    private static final long WINDOW_MILLIS_MAX = TimeUnit.DAYS.toMillis(36_500);
+
+    private final NodeControl node;
+    private final Hints hints;
+
+    HintRoutes(NodeControl node, Hints hints) {
+        this.node = node;
+        this.hints = hints;
+    }
+
+    List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/v1/hints", _ -> state()),
+                new AdminRoute("DELETE", "/v1/hints", Set.of("endpoints"), this::truncate),
+                AdminRoute.change(
+                        "POST", "/v1/hints/enable", request -> enable(request, true), "datacenter"),
+                AdminRoute.change(
+                        "POST",
+                        "/v1/hints/disable",
+                        request -> enable(request, false),
+                        "datacenter"),
+                AdminRoute.change("POST", "/v1/hints/pause", _ -> pause()),
+                AdminRoute.change("POST", "/v1/hints/resume", _ -> resume()),
+                AdminRoute.change("POST", "/v1/hints/window", this::setWindow, "millis"),
+                AdminRoute.change(
+                        "POST", "/v1/hints/throttle", this::setThrottle, "kib_per_second"));
+    }
+
+    private Json state() {
+        HintRules rules = hints.rules();
+        HintStatistics counts = hints.statistics();
+        Json.Members lost = Json.object();
+        for (HintLoss why : HintLoss.values()) {
+            lost.put(why.name().toLowerCase(Locale.ROOT), counts.lost().getOrDefault(why, 0L));
+        }
+        return Json.object()
+                .put("enabled", rules.enabled())
+                .put("paused", hints.isPaused())
+                .putTexts("disabled_datacenters", List.copyOf(rules.disabledDatacenters()))
+                .put("window_millis", rules.windowMillis())
+                .put("throttle_kib_per_second", rules.throttleBytes() / KIB)
+                .put("kept", counts.kept())
+                .put("delivered", counts.delivered())
+                .put("refused", counts.refused())
+                .put("expired", counts.expired())
+                .put("damaged_bytes", counts.damagedBytes())
+                .put("lost", lost)
+                .put("pending", new Json.Items(pending()));
+    }
+
+    private List<Json> pending() {
+        ClusterView view = node.cluster();
+        List<Json> all = new ArrayList<>();
+        for (PendingHints kept : hints.pending()) {
+            Json.Members one = Json.object().put("host_id", kept.host().toString());
+            ClusterView.Seen seen = seen(view, kept.host());
+            if (seen != null) {
+                one.put("address", seen.address())
+                        .put("port", seen.node().endpoint().port())
+                        .put("rack", seen.node().location().rack())
+                        .put("data_center", seen.dataCenter())
+                        .put("status", seen.up() ? "UP" : "DOWN");
+            }
+            all.add(
+                    one.put("files", kept.files())
+                            .put("bytes", kept.bytes())
+                            .put("newest_millis", kept.newestMillis())
+                            .put("oldest_millis", kept.oldestMillis()));
+        }
+        return all;
+    }
+
+    private static ClusterView.@Nullable Seen seen(ClusterView view, UUID host) {
+        return view.nodes().stream()
+                .filter(seen -> seen.node().hostId().equals(host))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private CompletionStage<Json> truncate(AdminRequest request) {
+        List<String> endpoints = request.texts("endpoints");
+        CompletionStage<Void> done =
+                endpoints.isEmpty()
+                        ? hints.truncate()
+                        : hints.truncate(
+                                endpoints.stream().flatMap(text -> hosts(text).stream()).toList());
+        return done.thenApply(_ -> Json.object().put("pending", new Json.Items(pending())));
+    }
+
+    /// Of the nodes at an address.
+    private List<UUID> hosts(String text) {
+        InetAddress address;
+        try {
+            address = InetAddress.getByName(text);
+        } catch (UnknownHostException e) {
+            throw AdminException.invalid(
+                    "endpoint '%s' is neither an address nor a known host name".formatted(text));
+        }
+        List<UUID> found =
+                node.cluster().nodes().stream()
+                        .filter(seen -> seen.node().endpoint().address().equals(address))
+                        .map(seen -> seen.node().hostId())
+                        .toList();
+        if (found.isEmpty()) {
+            throw AdminException.invalid("no node of the cluster is at endpoint " + text);
+        }
+        return found;
+    }
+
+    private Json enable(AdminRequest request, boolean enabled) {
+        String dataCenter = request.text("datacenter").orElse(null);
+        HintRules rules = hints.rules();
+        if (dataCenter == null) {
+            rules.setEnabled(enabled);
+        } else if (enabled) {
+            rules.enable(dataCenter);
+        } else {
+            List<String> known = node.cluster().dataCenters();
+            if (!known.contains(dataCenter)) {
+                throw AdminException.invalid(
+                        "there is no data center '%s', there are %s"
+                                .formatted(dataCenter, String.join(", ", known)));
+            }
+            rules.disable(dataCenter);
+        }
+        return Json.object()
+                .put("enabled", rules.enabled())
+                .putTexts("disabled_datacenters", List.copyOf(rules.disabledDatacenters()));
+    }
+
+    private Json pause() {
+        hints.pause();
+        return Json.object().put("paused", true);
+    }
+
+    private Json resume() {
+        hints.resume();
+        return Json.object().put("paused", false);
+    }
+
+    private Json setWindow(AdminRequest request) {
+        long millis = whole(request, "millis", WINDOW_MILLIS_MAX);
+        hints.rules().setWindowMillis(millis);
+        return Json.object().put("window_millis", millis);
+    }
+
+    private Json setThrottle(AdminRequest request) {
+        long kib = whole(request, "kib_per_second", THROTTLE_KIB_MAX);
+        hints.rules().setThrottleBytes(kib * KIB);
+        return Json.object().put("throttle_kib_per_second", kib);
+    }
+
+    private static long whole(AdminRequest request, String name, long max) {
+        long value =
+                request.whole(name)
+                        .orElseThrow(() ->
+                                AdminException.invalid(
+                                        "parameter '%s' is missing".formatted(name)));
+        if (value < 0 || value > max) {
+            throw AdminException.invalid(
+                    "parameter '%s' is %d, must be from 0 to %d".formatted(name, value, max));
+        }
+        return value;
+    }
+}

@@ -1,0 +1,122 @@
+package io.helenus.engine.server.admin.routes;
+
+import io.helenus.engine.cluster.placement.RequestTimeouts;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.util.json.Json;
+import io.helenus.engine.util.throttle.Throttle;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Reads and changes the request timeouts and the streaming throughput of a running node.
+public final class LimitRoutes {
+    private static final long MILLIS_MIN = 10;
+    private static final long MILLIS_MAX = Duration.ofDays(1).toMillis();
+
+    /// The timeouts by their names in `nodetool`.
+    private enum Type {
+        READ(RequestTimeouts::read, null),
+        RANGE(RequestTimeouts::range, null),
+        WRITE(RequestTimeouts::write, "write_request_timeout"),
+        COUNTERWRITE(RequestTimeouts::counterWrite, "counter_write_request_timeout"),
+        CASCONTENTION(RequestTimeouts::conditional, "cas_contention_timeout"),
+        TRUNCATE(RequestTimeouts::truncate, null);
+
+        @SuppressWarnings("ImmutableEnumChecker") // an accessor
+        private final Function<RequestTimeouts, Duration> value;
+
+        /// The setting that is its upper limit, if it has one. Topology changes, repair and batchlog replay wait for
+        /// the configured time and then assume that all earlier writes have ended.
+        private final @Nullable String limit;
+
+        Type(Function<RequestTimeouts, Duration> value, @Nullable String limit) {
+            this.value = value;
+            this.limit = limit;
+        }
+
+        String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    private final ReplicaClient replicas;
+    private final RequestTimeouts configured;
+    private final @Nullable Throttle streaming;
+
+    /// @param streaming null on a node without a storage port
+    public LimitRoutes(
+            ReplicaClient replicas, RequestTimeouts configured, @Nullable Throttle streaming) {
+        this.replicas = replicas;
+        this.configured = configured;
+        this.streaming = streaming;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/v1/timeouts", request -> timeout(type(request)), "type"),
+                AdminRoute.change("POST", "/v1/timeouts", this::setTimeout, "type", "millis"),
+                AdminRoute.get("/v1/streams/throughput", _ -> throughput()),
+                AdminRoute.change(
+                        "POST", "/v1/streams/throughput", this::setThroughput, "bytes_per_second"));
+    }
+
+    private static Type type(AdminRequest request) {
+        String name = request.requiredText("type");
+        List<String> names = Arrays.stream(Type.values()).map(Type::text).toList();
+        if (!names.contains(name)) {
+            throw AdminException.invalid(
+                    "type is '%s', must be one of %s".formatted(name, String.join(", ", names)));
+        }
+        return Type.values()[names.indexOf(name)];
+    }
+
+    private Json timeout(Type type) {
+        return Json.object()
+                .put("type", type.text())
+                .put("millis", type.value.apply(replicas.timeouts()).toMillis());
+    }
+
+    private synchronized Json setTimeout(AdminRequest request) {
+        Type type = type(request);
+        Duration wanted = Duration.ofMillis(request.whole("millis", MILLIS_MIN, MILLIS_MAX));
+        Duration limit = type.value.apply(configured);
+        if (type.limit != null && wanted.compareTo(limit) > 0) {
+            throw AdminException.conflict(
+                    "The %s timeout cannot exceed %s (%d ms), which topology changes and repair wait for; raise that setting on all nodes and restart them"
+                            .formatted(type.text(), type.limit, limit.toMillis()));
+        }
+        RequestTimeouts before = replicas.timeouts();
+        Function<Type, Duration> after = each -> each == type ? wanted : each.value.apply(before);
+        replicas.setTimeouts(
+                new RequestTimeouts(
+                        after.apply(Type.READ),
+                        after.apply(Type.RANGE),
+                        after.apply(Type.WRITE),
+                        after.apply(Type.COUNTERWRITE),
+                        after.apply(Type.CASCONTENTION),
+                        after.apply(Type.TRUNCATE)));
+        return timeout(type);
+    }
+
+    private Throttle streaming() {
+        if (streaming == null) {
+            throw AdminException.conflict("The node does not stream (storage_port is 0)");
+        }
+        return streaming;
+    }
+
+    private Json throughput() {
+        return Json.object().put("bytes_per_second", streaming().bytesPerSecond());
+    }
+
+    private Json setThroughput(AdminRequest request) {
+        streaming().setBytesPerSecond(request.whole("bytes_per_second", 0, Long.MAX_VALUE));
+        return throughput();
+    }
+}

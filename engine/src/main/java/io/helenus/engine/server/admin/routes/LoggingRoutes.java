@@ -1,0 +1,73 @@
+package io.helenus.engine.server.admin.routes;
+
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.LogLevels;
+import io.helenus.engine.util.json.Json;
+import java.util.List;
+import java.util.Map;
+import java.util.ServiceLoader;
+
+/// The routes that show and change log levels.
+final class LoggingRoutes {
+    private static final String OURS = "io.helenus.";
+
+    /// What Cassandra's nodetool calls components.
+    private static final Map<String, List<String>> COMPONENTS =
+            Map.of(
+                    "bootstrap",
+                    List.of(OURS + "engine.cluster", OURS + "engine.streaming"),
+                    "compaction",
+                    List.of(OURS + "engine.compaction", OURS + "engine.node.CompactionLog"),
+                    "repair",
+                    List.of(OURS + "engine.streaming"),
+                    "streaming",
+                    List.of(OURS + "engine.streaming"),
+                    "cql",
+                    List.of(OURS + "engine.query", OURS + "engine.transport"),
+                    "ring",
+                    List.of(OURS + "gossip", OURS + "engine.cluster"));
+
+    List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/v1/logging", _ -> levels(find())),
+                AdminRoute.change("POST", "/v1/logging", LoggingRoutes::change, "logger", "level"));
+    }
+
+    private static LogLevels find() {
+        return ServiceLoader.load(LogLevels.class, LogLevels.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() ->
+                        new AdminException(
+                                AdminException.Reason.UNSUPPORTED,
+                                "The node is embedded in another program, which controls logging"));
+    }
+
+    private static Json levels(LogLevels log) {
+        Json.Members levels = Json.object();
+        log.levels().forEach(levels::put);
+        return Json.object().put("levels", levels);
+    }
+
+    private static Json change(AdminRequest request) {
+        LogLevels log = find();
+        String logger = request.text("logger").orElse("");
+        String level = request.text("level").orElse("");
+        if (logger.isEmpty()) {
+            if (!level.isEmpty()) {
+                throw AdminException.invalid("parameter 'logger' is missing");
+            }
+            log.reset();
+            return levels(log);
+        }
+        try {
+            for (String name : COMPONENTS.getOrDefault(logger, List.of(logger))) {
+                log.set(name, level.isEmpty() ? null : level);
+            }
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+        return levels(log);
+    }
+}

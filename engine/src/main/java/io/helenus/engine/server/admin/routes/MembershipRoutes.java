@@ -1,0 +1,42 @@
+package io.helenus.engine.server.admin.routes;
+
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.json.Json;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletionStage;
+
+/// The routes that decommission this node and remove a dead one.
+final class MembershipRoutes {
+    private final NodeControl node;
+
+    MembershipRoutes(NodeControl node) {
+        this.node = node;
+    }
+
+    List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.post("/v1/decommission", this::decommission, "force"),
+                AdminRoute.post("/v1/removenode", this::removeNode, "host_id"));
+    }
+
+    private CompletionStage<Json> decommission(AdminRequest request) {
+        return node.decommission(request.flag("force"))
+                .thenApply(_ -> Json.object().put("mode", node.mode()));
+    }
+
+    private CompletionStage<Json> removeNode(AdminRequest request) {
+        String text = request.requiredText("host_id");
+        UUID hostId;
+        try {
+            hostId = UUID.fromString(text);
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid("host_id is '%s', must be a UUID".formatted(text));
+        }
+        return node.removeNode(hostId)
+                .thenApply(_ -> Json.object().put("removed", hostId.toString()));
+    }
+}

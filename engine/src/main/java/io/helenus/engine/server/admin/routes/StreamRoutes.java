@@ -1,0 +1,87 @@
+package io.helenus.engine.server.admin.routes;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.maintenance.streaming.TransferProgress;
+import io.helenus.engine.maintenance.streaming.Transfers;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.util.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/// The progress of streaming, on this node and in the whole cluster.
+public final class StreamRoutes {
+    private final @Nullable Transfers transfers;
+
+    /// @param transfers null on a node without a storage port
+    public StreamRoutes(@Nullable Transfers transfers) {
+        this.transfers = transfers;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get("/v1/streams", _ -> local()),
+                new AdminRoute("GET", "/v1/streams/cluster", Set.of(), _ -> cluster()));
+    }
+
+    private Json local() {
+        List<Json> receiving = new ArrayList<>();
+        List<Json> sending = new ArrayList<>();
+        if (transfers != null) {
+            transfers.progress().forEach(each -> receiving.add(json(each)));
+            for (Transfers.Outgoing each : transfers.outgoing()) {
+                sending.add(
+                        Json.object()
+                                .put("address", each.receiver().address().getHostAddress())
+                                .put("table", each.table())
+                                .put("bytes_sent", each.bytesSent()));
+            }
+        }
+        return Json.object()
+                .put("receiving", new Json.Items(receiving))
+                .put("sending", new Json.Items(sending))
+                .put("bytes_received", transfers == null ? 0 : transfers.bytesReceived())
+                .put("bytes_sent", transfers == null ? 0 : transfers.bytesSent());
+    }
+
+    private CompletionStage<Json> cluster() {
+        List<Json> receiving = new ArrayList<>();
+        ClusterState state = transfers == null ? null : transfers.environment().cluster().current();
+        if (transfers == null || state == null) {
+            return CompletableFuture.completedFuture(json(receiving));
+        }
+        return transfers
+                .progressOfCluster()
+                .thenApply(byNode -> {
+                    for (ClusterNode node : state.nodes().values()) {
+                        String address = node.endpoint().address().getHostAddress();
+                        byNode.getOrDefault(node.hostId(), List.of())
+                                .forEach(each -> receiving.add(json(each).put("address", address)));
+                    }
+                    return json(receiving);
+                });
+    }
+
+    private static Json json(List<Json> receiving) {
+        return Json.object().put("receiving", new Json.Items(receiving));
+    }
+
+    private static Json.Members json(TransferProgress progress) {
+        return Json.object()
+                .put("operation", progress.operation())
+                .put("bytes_done", progress.bytesDone())
+                .put("bytes_total", progress.bytesTotal())
+                .put("bytes_received", progress.bytesReceived())
+                .put(
+                        "seconds_left",
+                        progress.secondsLeft() < 0
+                                ? new Json.Nothing()
+                                : new Json.Whole(progress.secondsLeft()))
+                .put("tables_left", progress.tablesLeft())
+                .put("error", progress.obstacle().isEmpty() ? null : progress.obstacle());
+    }
+}

@@ -1,0 +1,219 @@
+package io.helenus.engine.server.admin.routes;
+
+import io.helenus.engine.cluster.ClusterNode;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.InvalidTransformationException;
+import io.helenus.engine.cluster.NodeLookup;
+import io.helenus.engine.cluster.OperationChecks;
+import io.helenus.engine.cluster.OperationKind;
+import io.helenus.engine.cluster.metadata.QuorumRecovery;
+import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.maintenance.topology.TopologyOperator;
+import io.helenus.engine.server.admin.AdminException;
+import io.helenus.engine.server.admin.AdminRequest;
+import io.helenus.engine.server.admin.AdminRoute;
+import io.helenus.engine.server.admin.NodeControl;
+import io.helenus.engine.util.json.Json;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+
+/// The routes that move a token, assassinate a node, list and abort topology operations, and recover the
+/// metadata log.
+public final class TopologyRoutes {
+    private final NodeControl node;
+    private final TopologyOperator operator;
+    private final QuorumRecovery recovery;
+
+    public TopologyRoutes(NodeControl node, TopologyOperator operator, QuorumRecovery recovery) {
+        this.node = node;
+        this.operator = operator;
+        this.recovery = recovery;
+    }
+
+    public List<AdminRoute> routes() {
+        return List.of(
+                AdminRoute.get(
+                        "/v1/operations", _ -> Json.object().put("operations", json(state()))),
+                AdminRoute.post("/v1/operations/abort", checked(this::abort), "operation", "node"),
+                AdminRoute.post("/v1/move", checked(this::move), "token"),
+                AdminRoute.post("/v1/assassinate", checked(this::assassinate), "node"),
+                AdminRoute.post("/v1/removenode/force", checked(_ -> forceRemoval())),
+                AdminRoute.post("/v1/metadata/recover", checked(this::recover), "lost"));
+    }
+
+    /// Reports a refusal by the cluster state as a conflict, whether it is thrown or fails the stage.
+    static AdminRoute.Action checked(AdminRoute.Action action) {
+        return request -> {
+            try {
+                return action.run(request)
+                        .handle((answer, failure) -> {
+                            if (failure == null) {
+                                return answer;
+                            }
+                            Throwable cause = Callbacks.cause(failure);
+                            throw cause instanceof InvalidTransformationException refusal
+                                    ? conflict(refusal)
+                                    : new CompletionException(cause);
+                        });
+            } catch (InvalidTransformationException e) {
+                throw conflict(e);
+            }
+        };
+    }
+
+    private static AdminException conflict(InvalidTransformationException refusal) {
+        return AdminException.conflict(String.valueOf(refusal.getMessage()));
+    }
+
+    private ClusterState state() {
+        return node.cluster().state();
+    }
+
+    /// The operations in progress.
+    static Json json(ClusterState state) {
+        List<Json> operations = new ArrayList<>();
+        for (ClusterNode subject : state.nodes().values()) {
+            OperationKind kind = OperationKind.of(state, subject);
+            if (kind != null) {
+                operations.add(
+                        Json.object()
+                                .put("operation", kind.toString())
+                                .put("host_id", subject.hostId().toString())
+                                .put("address", address(subject))
+                                .put("phase", phase(state, subject))
+                                .putTexts(
+                                        "receivers",
+                                        addresses(
+                                                state, TopologyOperator.receivers(state, subject)))
+                                .put("description", OperationChecks.describe(state, subject)));
+            }
+        }
+        return new Json.Items(operations);
+    }
+
+    private static String phase(ClusterState state, ClusterNode subject) {
+        if (!subject.equals(state.nextToMove())) {
+            return "waiting";
+        }
+        return state.isStreamingFor(subject) ? "streaming" : "finishing";
+    }
+
+    private static String address(ClusterNode subject) {
+        return subject.endpoint().address().getHostAddress();
+    }
+
+    static ClusterNode find(ClusterState state, String name) {
+        try {
+            return NodeLookup.find(state, name);
+        } catch (IllegalArgumentException e) {
+            throw AdminException.invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private CompletionStage<Json> move(AdminRequest request) {
+        String text = request.requiredText("token");
+        long token;
+        try {
+            token = Long.parseLong(text);
+        } catch (NumberFormatException e) {
+            throw AdminException.invalid(
+                    "token is '%s', must be a whole number from %d to %d"
+                            .formatted(text, Long.MIN_VALUE + 1, Long.MAX_VALUE));
+        }
+        if (!Set.of("NORMAL", "MOVING").contains(node.mode())) {
+            throw AdminException.conflict("The node is " + node.mode());
+        }
+        return operator.move(token)
+                .thenApply(outcome -> {
+                    AdminException.requireDone("The node did not move", outcome);
+                    return Json.object().put("token", Long.toString(token));
+                });
+    }
+
+    private CompletionStage<Json> assassinate(AdminRequest request) {
+        return assassinate(find(state(), request.requiredText("node")));
+    }
+
+    private CompletionStage<Json> assassinate(ClusterNode dead) {
+        return operator.assassinate(dead)
+                .thenApply(outcome -> {
+                    AdminException.requireDone("The node was not removed", outcome);
+                    return Json.object().put("removed", dead.hostId().toString());
+                });
+    }
+
+    private CompletionStage<Json> forceRemoval() {
+        List<ClusterNode> removals = subjects(state(), OperationKind.REMOVAL);
+        return removals.isEmpty()
+                ? CompletableFuture.completedStage(Json.object().put("removed", new Json.Nothing()))
+                : assassinate(removals.getFirst()); // there is at most one
+    }
+
+    private CompletionStage<Json> abort(AdminRequest request) {
+        String name = request.requiredText("operation");
+        OperationKind kind =
+                switch (name) {
+                    case "bootstrap" -> OperationKind.BOOTSTRAP;
+                    case "decommission" -> OperationKind.DECOMMISSION;
+                    case "removal" -> OperationKind.REMOVAL;
+                    case "move" -> OperationKind.MOVE;
+                    default ->
+                            throw AdminException.invalid(
+                                    "operation is '%s', must be bootstrap, decommission, removal or move"
+                                            .formatted(name));
+                };
+        ClusterState state = state();
+        ClusterNode subject =
+                request.text("node")
+                        .map(text -> find(state, text))
+                        .orElseGet(() -> onlySubject(state, kind));
+        return operator.abort(subject, kind)
+                .thenApply(outcome -> {
+                    AdminException.requireDone("The %s was not aborted".formatted(kind), outcome);
+                    return Json.object().put("aborted", subject.hostId().toString());
+                });
+    }
+
+    private static ClusterNode onlySubject(ClusterState state, OperationKind kind) {
+        List<ClusterNode> subjects = subjects(state, kind);
+        if (subjects.size() != 1) {
+            throw AdminException.conflict(
+                    subjects.isEmpty()
+                            ? "No %s is in progress".formatted(kind)
+                            : "Several nodes are joining, %s: name one".formatted(subjects));
+        }
+        return subjects.getFirst();
+    }
+
+    private static List<ClusterNode> subjects(ClusterState state, OperationKind kind) {
+        return state.nodes().values().stream()
+                .filter(each -> kind.covers(OperationKind.of(state, each)))
+                .toList();
+    }
+
+    private CompletionStage<Json> recover(AdminRequest request) {
+        ClusterState state = state();
+        Set<UUID> lost = new TreeSet<>();
+        request.texts("lost").forEach(name -> lost.add(find(state, name).hostId()));
+        return recovery.recover(lost)
+                .thenApply(after ->
+                        Json.object()
+                                .put("epoch", after.epoch())
+                                .putTexts("members", addresses(after, after.members()))
+                                .putTexts("lost", addresses(after, after.operations().lost())));
+    }
+
+    static List<String> addresses(ClusterState state, Set<UUID> hostIds) {
+        return state.nodes().values().stream()
+                .filter(each -> hostIds.contains(each.hostId()))
+                .map(TopologyRoutes::address)
+                .sorted()
+                .toList();
+    }
+}

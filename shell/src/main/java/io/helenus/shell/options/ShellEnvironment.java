@@ -1,0 +1,136 @@
+package io.helenus.shell.options;
+
+import java.io.Console;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import org.jline.terminal.Size;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+
+/// The shell's injected dependencies: streams, environment variables, directories, terminal and clock.
+///
+/// @param inputIsTerminal whether input is interactive, which enables prompts
+/// @param outputIsTerminal whether output goes to a terminal, which enables colours
+/// @param terminals opens the terminal, called at most once and only for an interactive session
+public record ShellEnvironment(
+        InputStream in,
+        OutputStream out,
+        OutputStream err,
+        Map<String, String> variables,
+        Path home,
+        Path workingDirectory,
+        boolean inputIsTerminal,
+        boolean outputIsTerminal,
+        TerminalFactory terminals,
+        LongSupplier nanoTime,
+        Pause pause) {
+    private static final int COLUMNS = 80;
+    private static final int ROWS = 24;
+
+    public ShellEnvironment {
+        variables = Map.copyOf(variables);
+    }
+
+    /// A file as the user calls it: relative to the working directory, or with `~` to the home.
+    ///
+    /// @throws java.nio.file.InvalidPathException if it cannot be one here
+    public Path path(String file) {
+        boolean inHome = file.equals("~") || file.startsWith("~/");
+        return inHome
+                ? home.resolve(file.substring(Math.min(2, file.length())))
+                : workingDirectory.resolve(file);
+    }
+
+    public ShellEnvironment withVariables(Map<String, String> replacement) {
+        return new ShellEnvironment(
+                in,
+                out,
+                err,
+                replacement,
+                home,
+                workingDirectory,
+                inputIsTerminal,
+                outputIsTerminal,
+                terminals,
+                nanoTime,
+                pause);
+    }
+
+    /// Opens the terminal of an interactive session.
+    @FunctionalInterface
+    public interface TerminalFactory {
+        Terminal open(Charset encoding) throws IOException;
+    }
+
+    /// Lets time pass.
+    @FunctionalInterface
+    public interface Pause {
+        void sleep(long nanos) throws InterruptedException;
+    }
+
+    /// This process.
+    public static ShellEnvironment ofProcess() {
+        boolean both = Optional.ofNullable(System.console()).map(Console::isTerminal).orElse(false);
+        return new ShellEnvironment(
+                System.in,
+                new FileOutputStream(FileDescriptor.out),
+                new FileOutputStream(FileDescriptor.err),
+                System.getenv(),
+                Path.of(System.getProperty("user.home")),
+                Path.of("").toAbsolutePath(),
+                both || isTerminal(0),
+                both || isTerminal(1),
+                ShellEnvironment::systemTerminal,
+                System::nanoTime,
+                ShellEnvironment::park);
+    }
+
+    private static Terminal systemTerminal(Charset encoding) throws IOException {
+        // Without a question to the terminal, whose late answer would look as if it were typed.
+        Terminal terminal =
+                TerminalBuilder.builder()
+                        .system(true)
+                        .graphemeCluster(false)
+                        .encoding(encoding)
+                        .stdinEncoding(encoding) // or the locale's
+                        .stdoutEncoding(encoding)
+                        .build();
+        if (terminal.getSize().getColumns() <= 0 || terminal.getSize().getRows() <= 0) {
+            terminal.setSize(Size.of(COLUMNS, ROWS)); // of a window that nobody has sized
+        }
+        return terminal;
+    }
+
+    /// The JVM tells only whether both are one. Without Linux's `/proc` this one counts as none.
+    ///
+    /// @param descriptor 0 is standard input, 1 standard output
+    private static boolean isTerminal(int descriptor) {
+        try {
+            String device =
+                    Files.readSymbolicLink(Path.of("/proc/self/fd", String.valueOf(descriptor)))
+                            .toString();
+            return device.startsWith("/dev/pts/")
+                    || device.startsWith("/dev/tty")
+                    || device.equals("/dev/console");
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
+    }
+
+    private static void park(long nanos) throws InterruptedException {
+        LockSupport.parkNanos(nanos);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+}

@@ -1,0 +1,156 @@
+package io.helenus.shell.options;
+
+import io.helenus.shell.format.DisplayStyle;
+import io.helenus.shell.format.TimePattern;
+import io.helenus.shell.tls.TlsOptions;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
+
+/// The validated options of a shell. Start from [#of] and change what differs.
+///
+/// @param keyspace the exact name of the initial keyspace
+/// @param password null to prompt for it when there is a user name
+/// @param tls null for a plain connection
+/// @param execute statements to run instead of reading any
+/// @param file statements to run instead of reading standard input
+/// @param color null to decide by the terminal
+/// @param forceTerminal shows prompts although the input is not a terminal
+/// @param encoding of the output, and of terminal input
+/// @param inputEncoding of files and of standard input without a byte order mark
+/// @param protocolVersion null to negotiate
+/// @param debug also prints the origin of each error
+/// @param cqlVersion the version that the server must support, null for any
+/// @param configuration the remaining settings: how values are displayed, and the options of COPY
+public record ShellOptions(
+        String host,
+        int port,
+        @Nullable String keyspace,
+        @Nullable String username,
+        @Nullable String password,
+        @Nullable TlsOptions tls,
+        @Nullable String execute,
+        @Nullable Path file,
+        Duration connectTimeout,
+        Duration requestTimeout,
+        @Nullable Boolean color,
+        boolean forceTerminal,
+        Charset encoding,
+        Charset inputEncoding,
+        @Nullable Integer protocolVersion,
+        boolean debug,
+        @Nullable String cqlVersion,
+        Cqlshrc configuration) {
+    public static final String DEFAULT_HOST = "127.0.0.1";
+    public static final int DEFAULT_PORT = 9042;
+    public static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(5);
+    public static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration DEFAULT_TRACE_WAIT = Duration.ofSeconds(10);
+    static final int PROTOCOL_VERSION_MIN = 3;
+    static final int PROTOCOL_VERSION_MAX = 5;
+
+    /// Thrown for options that contradict each other or are out of range; the text names them.
+    public static final class InvalidOptionException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1;
+
+        public InvalidOptionException(String message) {
+            super(message);
+        }
+    }
+
+    public ShellOptions {
+        check(port > 0 && port <= 0xffff, "the port is " + port + ", must be 1 to 65535");
+        check(
+                !connectTimeout.isNegative() && !connectTimeout.isZero(),
+                "--connect-timeout must be at least 1 second");
+        check(
+                !requestTimeout.isNegative() && !requestTimeout.isZero(),
+                "--request-timeout must be at least 1 second");
+        check(execute == null || file == null, "-e and -f exclude each other");
+        check(password == null || username != null, "-p needs a user name (-u)");
+        check(
+                protocolVersion == null
+                        || (protocolVersion >= PROTOCOL_VERSION_MIN
+                                && protocolVersion <= PROTOCOL_VERSION_MAX),
+                "--protocol-version is %s, must be %d to %d"
+                        .formatted(protocolVersion, PROTOCOL_VERSION_MIN, PROTOCOL_VERSION_MAX));
+        var _ = style(configuration, ZoneOffset.UTC); // says what is wrong before anything is done
+        var _ = traceWait(configuration);
+    }
+
+    /// A shell on a server, with a default for everything else.
+    public static ShellOptions of(String host, int port) {
+        return new ShellOptions(
+                host,
+                port,
+                null,
+                null,
+                null,
+                null,
+                null,
+                null,
+                DEFAULT_CONNECT_TIMEOUT,
+                DEFAULT_REQUEST_TIMEOUT,
+                null,
+                false,
+                StandardCharsets.UTF_8,
+                StandardCharsets.UTF_8,
+                null,
+                false,
+                null,
+                Cqlshrc.EMPTY);
+    }
+
+    /// How long a trace is waited for.
+    public Duration traceWait() {
+        return traceWait(configuration);
+    }
+
+    private static Duration traceWait(Cqlshrc configuration) {
+        String seconds = configuration.get("tracing", "max_trace_wait");
+        return seconds == null
+                ? DEFAULT_TRACE_WAIT
+                : Duration.ofMillis((long) (1000 * number("max_trace_wait", seconds)));
+    }
+
+    /// How values are shown.
+    public DisplayStyle style(ZoneId zone) {
+        return style(configuration, zone);
+    }
+
+    private static DisplayStyle style(Cqlshrc configuration, ZoneId zone) {
+        String format = configuration.get("ui", "time_format");
+        try {
+            return new DisplayStyle(
+                    TimePattern.of(format == null ? TimePattern.DEFAULT : format, false),
+                    zone,
+                    digits(configuration, "float_precision"),
+                    digits(configuration, "double_precision"));
+        } catch (IllegalArgumentException e) {
+            throw new InvalidOptionException("the cqlshrc: " + e.getMessage());
+        }
+    }
+
+    private static int digits(Cqlshrc configuration, String name) {
+        String digits = configuration.get("ui", name);
+        return digits == null ? DisplayStyle.DIGITS : (int) number(name, digits);
+    }
+
+    private static double number(String name, String text) {
+        try {
+            return Double.parseDouble(text);
+        } catch (NumberFormatException e) {
+            throw new InvalidOptionException("%s is '%s', must be a number".formatted(name, text));
+        }
+    }
+
+    private static void check(boolean valid, String message) {
+        if (!valid) {
+            throw new InvalidOptionException(message);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package io.helenus.tools.lib.admin;
+
+import io.helenus.shell.ClientSecurity;
+import io.helenus.shell.PasswordArgument;
+import io.helenus.shell.options.ShellOptions.InvalidOptionException;
+import io.helenus.shell.text.TextFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+
+/// The options of `nodetool` and `helenus backup` that select a node and log in to it.
+public final class ConnectionOptions {
+    private static final List<String> PRINT_PORT = List.of("-pp", "--print-port");
+
+    @Option(
+            names = {"-h", "--host"},
+            paramLabel = "IP",
+            defaultValue = "127.0.0.1",
+            description = "Address of the node (default: ${DEFAULT-VALUE}).")
+    private String host = "127.0.0.1";
+
+    @Option(
+            names = {"-p", "--port"},
+            paramLabel = "N",
+            defaultValue = "7199",
+            description = "The node's admin_port (default: ${DEFAULT-VALUE}).")
+    private int port = 7199;
+
+    @Option(
+            names = {"-u", "--username"},
+            paramLabel = "USER",
+            description =
+                    "The role to log in as (default: $HELENUS_USERNAME, or the credentials file).")
+    private @Nullable String username;
+
+    @Option(
+            names = {"-pw", "--password"},
+            paramLabel = "PASSWORD",
+            parameterConsumer = PasswordArgument.class,
+            description =
+                    "Its password (default: $HELENUS_PASSWORD, the credentials file, or a prompt).")
+    private @Nullable String password;
+
+    @Option(
+            names = {"-pwf", "--password-file"},
+            paramLabel = "FILE",
+            description = "A file with one 'USER PASSWORD' per line, as for JMX.")
+    private @Nullable Path passwordFile;
+
+    @Option(
+            names = "--ssl",
+            description = "Use TLS; $SSL_CERTFILE or the cqlshrc names the certificates to trust.")
+    private boolean ssl;
+
+    @Option(
+            names = "--cqlshrc",
+            paramLabel = "FILE",
+            description =
+                    "Take credentials and TLS settings from this configuration file of the shell.")
+    private @Nullable String cqlshrc;
+
+    @Option(
+            names = "--credentials",
+            paramLabel = "FILE",
+            description = "A credentials file of the shell.")
+    private @Nullable String credentials;
+
+    public String host() {
+        return host;
+    }
+
+    public AdminClient client(CommandLine line) {
+        requireValidPort(line); // before a prompt for the password
+        return client(line, security(line));
+    }
+
+    public AdminClient client(CommandLine line, ClientSecurity security) {
+        requireValidPort(line);
+        return new AdminClient(host, port, 0, security);
+    }
+
+    private void requireValidPort(CommandLine line) {
+        if (port < 1 || port > 65_535) {
+            throw new ParameterException(
+                    line, "--port is %d, must be from 1 to 65535".formatted(port));
+        }
+    }
+
+    /// Reads the configuration files, and may prompt for the password.
+    public ClientSecurity security(CommandLine line) {
+        try {
+            ClientSecurity.Given given =
+                    new ClientSecurity.Given(username, password(), ssl, cqlshrc, credentials);
+            return ClientSecurity.forTool(given, host, line.getErr()::println);
+        } catch (InvalidOptionException e) {
+            throw new ParameterException(line, String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private @Nullable String password() {
+        if (passwordFile == null) {
+            return password;
+        }
+        if (username == null || password != null) {
+            throw new InvalidOptionException("-pwf needs a user name (-u), and excludes -pw");
+        }
+        try {
+            for (String entry : Files.readAllLines(passwordFile)) {
+                String[] fields = entry.strip().split("\\s+", 2);
+                if (fields.length == 2 && fields[0].equals(username)) {
+                    return fields[1];
+                }
+            }
+        } catch (IOException e) {
+            throw new InvalidOptionException(
+                    "-pwf %s: %s".formatted(passwordFile, TextFiles.reason(e)));
+        }
+        throw new InvalidOptionException(
+                "-pwf %s has no line '%s PASSWORD'".formatted(passwordFile, username));
+    }
+
+    /// Moves these options before the command, because Cassandra's `nodetool` accepts them after it too. A command's
+    /// own option of the same name, such as `import -p`, stays. `-pp` moves the other way, and JVM properties for JMX
+    /// (`-D…`) are dropped.
+    public static List<String> hoist(List<String> arguments, CommandLine tool) {
+        List<String> front = new ArrayList<>();
+        List<String> rest = new ArrayList<>();
+        CommandSpec command = null;
+        boolean printsPorts = false;
+        int at = 0;
+        while (at < arguments.size() && !arguments.get(at).equals("--")) {
+            String argument = arguments.get(at);
+            if (command == null && (argument.startsWith("-D") || PRINT_PORT.contains(argument))) {
+                at++;
+                printsPorts |= !argument.startsWith("-D");
+                continue;
+            }
+            int equals = argument.indexOf('=');
+            String name = equals < 0 ? argument : argument.substring(0, equals);
+            OptionSpec own = command == null ? null : command.optionsMap().get(name);
+            OptionSpec option = own == null ? tool.getCommandSpec().optionsMap().get(name) : own;
+            boolean hasValue = option != null && equals < 0 && option.arity().min() > 0;
+            int end = Math.min(arguments.size(), at + (hasValue ? 2 : 1));
+            boolean isGlobal = own == null && option != null && !option.usageHelp();
+            if (isGlobal && hasValue && end == at + 1) {
+                return arguments; // picocli reports the incomplete option
+            }
+            (isGlobal ? front : rest).addAll(arguments.subList(at, end));
+            CommandLine named = tool.getSubcommands().get(argument);
+            if (command == null && named != null) {
+                command = named.getCommandSpec();
+                if (printsPorts) {
+                    rest.add(PRINT_PORT.getFirst());
+                }
+            }
+            at = end;
+        }
+        front.addAll(rest);
+        front.addAll(arguments.subList(at, arguments.size()));
+        return front;
+    }
+}

@@ -1,0 +1,5 @@
+/// Command-line support: a command's interface and environment, argument parsing, shared option types and Ctrl-C.
+@NullMarked
+package io.helenus.tools.lib.cli;
+
+import org.jspecify.annotations.NullMarked;

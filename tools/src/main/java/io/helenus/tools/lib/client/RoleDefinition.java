@@ -1,0 +1,57 @@
+package io.helenus.tools.lib.client;
+
+import io.helenus.cql.CqlWords;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/// A role as `system_auth` describes it.
+///
+/// @param passwordHash empty for none
+/// @param datacenters the data centres to which it is restricted; empty for all
+/// @param cidrGroups the CIDR groups to which it is restricted; empty for all
+/// @param grants the statements that give it its roles, permissions and identities
+public record RoleDefinition(
+        String name,
+        boolean canLogin,
+        boolean isSuperuser,
+        String passwordHash,
+        Set<String> datacenters,
+        Set<String> cidrGroups,
+        Set<String> grants) {
+
+    public RoleDefinition withDatacenters(Set<String> replacement) {
+        return new RoleDefinition(
+                name, canLogin, isSuperuser, passwordHash, replacement, cidrGroups, grants);
+    }
+
+    public String createStatement(boolean withPassword) {
+        return "CREATE ROLE IF NOT EXISTS %s WITH LOGIN = %s AND SUPERUSER = %s"
+                        .formatted(CqlWords.string(name), canLogin, isSuperuser)
+                + (withPassword ? " AND HASHED PASSWORD = " + CqlWords.string(passwordHash) : "")
+                + (datacenters.isEmpty()
+                        ? ""
+                        : " AND ACCESS TO DATACENTERS " + Cql.literal(datacenters))
+                + (cidrGroups.isEmpty() ? "" : " AND ACCESS FROM CIDRS " + Cql.literal(cidrGroups));
+    }
+
+    /// The names of the options that differ.
+    public List<String> differingOptions(RoleDefinition other) {
+        Map<String, Boolean> equal =
+                new TreeMap<>(
+                        Map.of(
+                                "LOGIN", canLogin == other.canLogin,
+                                "SUPERUSER", isSuperuser == other.isSuperuser,
+                                "PASSWORD", passwordHash.equals(other.passwordHash),
+                                "ACCESS TO DATACENTERS", datacenters.equals(other.datacenters),
+                                "ACCESS FROM CIDRS", cidrGroups.equals(other.cidrGroups)));
+        equal.values().removeIf(same -> same);
+        return List.copyOf(equal.keySet());
+    }
+
+    @Override
+    public String toString() {
+        return "role " + name; // never the hash
+    }
+}
