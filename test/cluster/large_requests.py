@@ -15,6 +15,7 @@ import ssl
 import sys
 import threading
 import time
+from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
@@ -26,6 +27,8 @@ from request_grammar import Request
 MIB = 1 << 20
 SERVER_ERROR = 0
 LOG_LINE = re.compile(r"\d{4}-|\tat |java|Terminating")
+CONNECTIONS = 12
+TEXTS = itertools.count()
 USER = ("generator", "generator")
 
 # What any request may cost: a few times the limit of one request, and the nodes' background work.
@@ -78,46 +81,64 @@ class Nodes:
         return len(request.text) + len(body), "" if response.status == 200 else body[:300].decode()
 
 
+def message(connection: wire.Connection, request: Request) -> tuple[int, bytes]:
+    """The opcode and the body. A statement that cannot be prepared is sent as text."""
+    text = wire.sized(request.text.encode())
+    options = wire.options(request.named, -1 if request.form == "unpaged" else 5000)
+    entry = b"\x00" + text
+    if request.form != "query":
+        prepared = connection.request(wire.PREPARE, text)
+        assert prepared.error != SERVER_ERROR, prepared.message
+        if prepared.error is not None:
+            return wire.QUERY, text + options
+        if not request.entries:
+            return wire.EXECUTE, prepared.prepared_id + options
+        entry = b"\x01" + prepared.prepared_id
+    if not request.entries:
+        return wire.QUERY, text + options
+    bound = [request.named[name] for name in re.findall(r":([a-z]+)", request.text)]
+    entry += wire.values(bound[:REQUEST_BYTES_MAX // max(map(len, [bytes(100_000), *bound]))])
+    count = max(1, min(request.entries, REQUEST_BYTES_MAX // len(entry)))
+    return wire.BATCH, b"\x01" + wire.short(count) + entry * count + wire.short(wire.QUORUM) + b"\0"
+
+
+def responses(connection: wire.Connection, request: Request) -> Iterator[wire.Response]:
+    copies = request.copies // request.connections
+    if request.form == "prepare":
+        end = connection.bytes + 4 * REQUEST_BYTES_MAX // request.connections
+        for _ in itertools.takewhile(lambda _: connection.bytes < end, range(copies)):
+            yield connection.request(wire.PREPARE, wire.sized(f"/*{next(TEXTS)}*/{request.text}".encode()))
+        return
+    opcode, body = message(connection, request)
+    # The node stops reading from a client that sends more before it reads.
+    copies = max(1, min(copies, 4 * MIB // len(body)))
+    for stream in range(copies):
+        connection.send(opcode, body, stream, wire.TRACING_FLAG if request.form == "traced" else 0)
+    for _ in range(copies):
+        yield connection.receive()
+
+
 def send(connection: wire.Connection, request: Request) -> tuple[int, str]:
     """Returns the bytes in and out, and the last error."""
-    before = connection.bytes
-    opcode, body = wire.QUERY, wire.sized(request.text.encode()) + wire.options(request.named)
-    responses = []
-    if request.entries:
-        prepared = connection.request(wire.PREPARE, wire.sized(request.text.encode()))
-        if prepared.error is None:
-            bound = [request.named[name] for name in re.findall(r":([a-z]+)", request.text)]
-            entry = b"\x01" + prepared.prepared_id + wire.values(bound[:REQUEST_BYTES_MAX // 100_000])
-            count = max(1, min(request.entries, REQUEST_BYTES_MAX // len(entry)))
-            opcode = wire.BATCH
-            body = b"\x01" + wire.short(count) + entry * count + wire.short(wire.QUORUM) + b"\0"
-        responses.append(prepared)
-    # The node stops reading from a client that sends more before it reads.
-    copies = max(1, min(request.copies, 4 * MIB // len(body)))
-    for stream in range(copies):
-        connection.send(opcode, body, stream)
-    for _ in range(copies):
-        response = connection.receive()
-        responses.append(wire.Response(response.body[:400], response.error))
-    for response in responses:
+    before, error = connection.bytes, ""
+    for response in responses(connection, request):
         assert response.error != SERVER_ERROR, response.message
-    return connection.bytes - before, responses[-1].message
+        error = response.message
+    return connection.bytes - before, error
 
 
-def measure(nodes: Nodes, connection: wire.Connection, request: Request) -> tuple[float, str]:
+def measure(nodes: Nodes, connections: list[wire.Connection], request: Request) -> tuple[float, str]:
     """Returns the cost as a share of what the request may cost, and a description."""
     for statement in request.before:
-        connection.execute(statement)
+        connections[0].execute(statement)
     before = nodes.cost()
-    if request.path:
-        with ThreadPoolExecutor(request.copies) as senders:
-            results = list(senders.map(nodes.post, [request] * request.copies))
-        moved, error = sum(size for size, _ in results), results[-1][1]
-    else:
-        moved, error = send(connection, request)
+    with ThreadPoolExecutor(CONNECTIONS) as senders:
+        results = list(senders.map(nodes.post, [request] * request.copies) if request.path
+                       else senders.map(send, connections, [request] * request.connections))
+    moved, error = sum(size for size, _ in results), results[-1][1]
     after = nodes.cost()
     for statement in request.after:
-        connection.execute(statement)
+        connections[0].execute(statement)
     allocated, seconds = after.allocated - before.allocated, after.seconds - before.seconds
     touched = min(request.touched, REFUSED_BYTES_MAX) if error else request.touched
     size = moved + request.copies * touched * len(nodes.cluster.nodes)
@@ -173,7 +194,8 @@ def main() -> None:
         functions = "user_defined_functions_enabled=true"
         nodes = Nodes(SecureCluster(cleanup, work / "cluster", addresses, functions))
         create(nodes)
-        connections = [nodes.connect(USER, node) for node in range(arguments.nodes)]
+        connections = [[nodes.connect(USER, node) for _ in range(CONNECTIONS)]
+                       for node in range(arguments.nodes)]
         stop = threading.Event()
         reader = background.submit(read_until, nodes, stop)
         end = time.monotonic() + 60 * (arguments.minutes or float("inf"))
@@ -183,7 +205,8 @@ def main() -> None:
                 if len(request.text) > (MIB if request.path else REQUEST_BYTES_MAX):
                     continue
                 shown = re.sub(r"(.{1,40}?)\1{5,}", r"\1…", request.text[:3000])[:200]
-                name = f"seed {seed}, large {' and '.join(request.large)}: {request.path}{shown}"
+                name = (f"seed {seed}, large {' and '.join(request.large)}, "
+                        f"{request.path or request.form}: {shown}")
                 try:
                     share, cost = measure(nodes, connections[seed % len(connections)], request)
                 except (OSError, AssertionError, http.client.HTTPException):

@@ -24,8 +24,12 @@ TABLES = {"plain": 1, "feed": 2, "tx": 3, "viewed": 1 + VIEWS, "indexed": 2, "wi
 SMALL, LARGE_VALUES, MANY_ROWS, LARGE_COLLECTIONS = 1, 2, 3, 4
 STORED_BYTES = {SMALL: 100, LARGE_VALUES: 500_000, MANY_ROWS: 100_000, LARGE_COLLECTIONS: 300_000}
 FIRST_WRITTEN_KEY = 100
+KEY_BYTES = 60_000
 # Above this many combinations of two IN lists, a node reads whole partitions.
 LOOKUPS_MAX = 1 << 18
+
+# How a statement is sent. With "prepare" each copy has its own text, and is not executed.
+FORMS = ["query", "query", "query", "execute", "execute", "traced", "unpaged", "prepare"]
 
 
 def schema() -> Iterator[str]:
@@ -51,6 +55,14 @@ def schema() -> Iterator[str]:
     yield function.format("twice(a text)", "return a + a;")
     yield function.format("joined(a text, b text)", "return a + b;")
     yield "CREATE AGGREGATE g.all_joined(text) SFUNC joined STYPE text INITCOND ''"
+    yield "CREATE TYPE g.pair (x blob, y blob)"
+    yield ("CREATE TABLE g.keyed (a blob, b int, c blob, e int, z blob STATIC, v blob, s set<int>, p pair, "
+           "PRIMARY KEY ((a, b), c, e))")
+    row, many = "UPDATE g.keyed SET v = 0x01 WHERE a = 0x01 AND", ", ".join(map(str, range(1000)))
+    yield f"{row} b = {SMALL} AND c = 0x01 AND e = 0"
+    yield f"{row} b = {LARGE_VALUES} AND c = 0x{'01' * KEY_BYTES} AND e = 0"
+    yield f"{row} b = {MANY_ROWS} AND c = 0x01 AND e IN ({many})"
+    yield f"UPDATE g.keyed SET z = 0x{'01' * 400_000} WHERE a = 0x01 AND b = {MANY_ROWS}"
 
 
 def stored_rows(table: str) -> Iterator[tuple[str, list[bytes]]]:
@@ -73,6 +85,8 @@ class Request:
     entries: int = 0
     path: str = ""
     copies: int = 1  # sent at once
+    form: str = "query"  # see FORMS
+    connections: int = 1  # over which the copies are spread
     touched: int = 0  # the stored bytes that it may read or write
     large: tuple[str, ...] = ()
     before: list[str] = field(default_factory=list)  # statements whose cost is not measured
@@ -212,7 +226,8 @@ class Grammar:
 
     def conditional(self) -> str:
         condition = self.choose(lambda: f"v != {self.blob()}", lambda: f"l = {self.elements('[]')}",
-                                lambda: f"n > {self.number()}", lambda: self.among("i", "elements", 0)[0])
+                                lambda: f"n > {self.number()}", lambda: self.among("i", "elements", 0)[0],
+                                lambda: "l CONTAINS 4999", lambda: "l[4999] = 4999")
         conditions = self.repeat("conditions", lambda _: condition, " AND ")
         return f"UPDATE g.{self.table} SET i = 1 WHERE k = {self.stored_key()} AND c = 0 IF {conditions}"
 
@@ -258,6 +273,7 @@ class Grammar:
             lambda: f"[{self.repeat('parts', lambda _: 'v')}]",
             lambda: f"{self.random.choice(['writetime', 'ttl'])}({column()})",
             lambda: f"(blob){self.blob()}",
+            lambda: self.random.choice(["s[4999]", "s[4998..]", "maxwritetime(l)", "mask_hash(v)", "token(k)"]),
             lambda: self.random.choice(["to_json(#)", "cast(# AS text)", "# * #", "# / n"]).replace(
                 "#", f"(varint){self.digits()}"),
             lambda: self.random.choice(["to_json(#)", "cast(# AS varint)", "round(#)", "# + d", "# % d"])
@@ -295,6 +311,59 @@ class Grammar:
     def changes(self) -> str:
         self.request.touched += sum(STORED_BYTES.values()) * 10
         return f"SELECT {self.selectors()} FROM CHANGES OF g.feed LIMIT 3"
+
+    def all_columns(self) -> str:
+        """Short statements whose plans have every column of the table."""
+        self.table = self.random.choice([self.table, "wide"])
+        count = self.size("entries", 1, 5000)
+        self.request.touched += count * 20 * (WIDE_COLUMNS if self.table == "wide" else 10)
+        row = self.marker("j", f'{{"k": {FIRST_WRITTEN_KEY - 4}, "c": 0}}'.encode())
+        insert = f"INSERT INTO g.{self.table} JSON {row} DEFAULT {self.random.choice(['NULL', 'UNSET'])};"
+        return self.random.choice([f"BEGIN BATCH {insert * count} APPLY BATCH", f"DESCRIBE g.{self.table}",
+                                   f"SELECT * FROM g.{self.table} WHERE k = {SMALL}",
+                                   "SELECT * FROM system_schema.columns"])
+
+    def names(self) -> str:
+        name = "x" * self.size("name", 1, 200)
+        markers = [self.marker(f"{name}{i}", int32(i)) for i in range(self.size("markers", 2, 20_000))]
+        ending = self.random.choice(["", "", " AND", f" AND {name} = 1", f" /* {name * 5000} */", " '"])
+        return f"SELECT c AS {name} FROM g.plain WHERE k = {SMALL} AND c IN ({', '.join(markers)}){ending}"
+
+    # Composite and long keys, and static columns
+
+    def key(self, name: str) -> str:
+        size = self.size(f"key {name}", 1, KEY_BYTES)
+        self.value_bytes += size
+        return self.marker(name, b"\x02" * size)
+
+    def keyed_write(self) -> str:
+        (keys, key_count), (rows, row_count) = self.among("b", "keys", 0), self.among("e", "rows", 0)
+        where = f"WHERE a = {self.key('a')} AND {keys} AND c = {self.key('c')}"
+        self.value_bytes *= self.size("elements", 1, 10_000)  # each element is stored with its row's key
+        statement = self.choose(
+            lambda: f"UPDATE g.keyed SET s = {self.elements('{}')} {where} AND {rows}",
+            lambda: f"UPDATE g.keyed SET z = {self.blob()}, p = {{x: {self.blob()}}} {where} AND {rows}",
+            lambda: f"UPDATE g.keyed SET {self.repeat('assignments', lambda _: 's = s + {}')} {where} "
+                    f"AND {rows}",
+            lambda: f"DELETE FROM g.keyed {where} AND e > 0",
+            lambda: f"SELECT v FROM g.keyed {where} AND {rows}")
+        self.written(key_count * row_count)
+        return statement
+
+    def keyed_read(self) -> str:
+        key = self.size("stored", SMALL, self.random.choice([LARGE_VALUES, MANY_ROWS]))
+        self.request.touched += 500_000
+        where = f"WHERE a = 0x01 AND b = {key}"
+        if self.random.random() < 0.3:
+            condition = self.random.choice(["v = 0x02", "z = 0x02 AND v = 0x01", "EXISTS"])
+            update = f"UPDATE g.keyed SET v = 0x01 {where} AND c = 0x01 AND e = # IF {condition};"
+            updates = self.repeat("entries", lambda i: update.replace("#", str(i)), " ")
+            return f"BEGIN BATCH {updates} APPLY BATCH"
+        selector = self.random.choice(["c", "z", "count(c)", "count(z)", "token(a, b)", "p.x"])
+        rest = self.choose(
+            lambda: "", lambda: "GROUP BY a, b, c, e", lambda: "AND z > 0x00 ALLOW FILTERING",
+            lambda: "AND (c, e) IN (" + self.repeat("rows", lambda i: f"({self.key('c')}, {i})") + ")")
+        return f"SELECT {self.repeat('selectors', lambda _: selector)} FROM g.keyed {where} {rest}"
 
     # Features with state or tables of their own
 
@@ -358,7 +427,8 @@ class Grammar:
             self.conditional, self.batch, self.batch, self.transaction, self.select, self.select, self.select,
             self.select_missing, self.filtered, self.virtual, self.changes,
             lambda: "EXPLAIN " + self.select(),
-            self.siblings, self.nearest, self.functions, self.definition, self.derived)
+            self.siblings, self.nearest, self.functions, self.definition, self.derived,
+            self.all_columns, self.names, self.keyed_write, self.keyed_write, self.keyed_read, self.keyed_read)
 
     def console(self) -> str:
         self.request.path = self.random.choice(["/console/split", "/console/cql", "/v1/flush"])
@@ -370,7 +440,11 @@ class Grammar:
 
     def generate(self) -> Request:
         self.request.text = self.console() if self.random.random() < 0.08 else self.statement()
-        self.request.copies = self.size("copies", 1, 60 if self.request.text.startswith("SELECT") else 12)
+        is_read = self.request.text.startswith("SELECT")
+        self.request.form = self.random.choice(FORMS)
+        many = 3000 if self.request.form == "prepare" and not self.request.path else 60 if is_read else 12
+        self.request.copies = self.size("copies", 1, many)
+        self.request.connections = min(self.request.copies, self.random.choice([1, 1, 12]))
         return self.request
 
 

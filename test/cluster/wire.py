@@ -9,7 +9,7 @@ from pathlib import Path
 
 ERROR, STARTUP, QUERY, PREPARE, EXECUTE, BATCH, AUTH_RESPONSE = 0, 1, 7, 9, 10, 13, 15
 QUORUM = 4
-WARNING_FLAG = 8
+TRACING_FLAG, WARNING_FLAG = 2, 8
 REQUEST_SECONDS = 120
 HEADER = struct.Struct(">BBhBi")
 
@@ -75,9 +75,9 @@ class Connection:
         response = self.request(AUTH_RESPONSE, sized(f"\0{login[0]}\0{login[1]}".encode()))
         assert response.error is None, response.message
 
-    def send(self, opcode: int, body: bytes, stream: int = 0) -> None:
+    def send(self, opcode: int, body: bytes, stream: int = 0, flags: int = 0) -> None:
         self.bytes += len(body)
-        self.socket.sendall(HEADER.pack(4, 0, stream, opcode, len(body)) + body)
+        self.socket.sendall(HEADER.pack(4, flags, stream, opcode, len(body)) + body)
 
     def receive(self) -> Response:
         header = self.input.read(HEADER.size)
@@ -86,6 +86,8 @@ class Connection:
         _, flags, _, opcode, length = HEADER.unpack(header)
         body = self.input.read(length)
         self.bytes += length
+        if flags & TRACING_FLAG:
+            body = body[16:]
         if flags & WARNING_FLAG:
             at = 2
             for _ in range(int.from_bytes(body[:2])):

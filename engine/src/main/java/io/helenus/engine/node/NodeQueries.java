@@ -65,6 +65,7 @@ final class NodeQueries implements NodeService {
                         opened.timeUuids(),
                         node.wallMicros(),
                         options.preparedMax(),
+                        opened.threads().requests().budget().requestBytesMax() / 2,
                         options.operations().readLimits(),
                         options.operations().batchLimits(),
                         guardrails,

@@ -2,6 +2,8 @@ package io.helenus.engine.query;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -11,11 +13,14 @@ public final class BoundValues {
     public static final int NULL = -1;
     public static final int UNSET = -2;
 
+    private static final int SCANNED_NAMES_MAX = 32;
+
     private byte[] array = new byte[0];
     private int count;
     private int[] offsets = new int[16];
     private int[] lengths = new int[16];
     private @Nullable String @Nullable [] names;
+    private @Nullable Map<String, Integer> indexOfName; // built by the first search among many
 
     /// Starts over with values that will lie in `array`.
     public void reset(byte[] array) {
@@ -48,6 +53,7 @@ public final class BoundValues {
         }
         all[count] = name;
         names = all;
+        indexOfName = null;
         add(offset, length);
     }
 
@@ -61,6 +67,15 @@ public final class BoundValues {
 
     /// Index of the value with this name, or -1.
     public int indexOf(String name) {
+        if (names != null && count > SCANNED_NAMES_MAX) {
+            if (indexOfName == null) {
+                indexOfName = HashMap.newHashMap(count);
+                for (int i = 0; i < count; i++) {
+                    indexOfName.putIfAbsent(names[i], i);
+                }
+            }
+            return indexOfName.getOrDefault(name, -1);
+        }
         for (int i = 0; i < count; i++) {
             if (name.equals(name(i))) {
                 return i;

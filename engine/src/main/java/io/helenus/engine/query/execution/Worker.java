@@ -22,6 +22,7 @@ import java.net.InetSocketAddress;
 /// The reusable buffers and executors of a request; see [WorkerPool]. One thread at a time.
 public final class Worker implements AutoCloseable {
     private static final long MICROS_PER_SECOND = 1_000_000L;
+    private static final long NAME_WORK = 16;
 
     public final Workspace workspace;
     public final SelectExecution select;
@@ -67,6 +68,7 @@ public final class Worker implements AutoCloseable {
             }
             return given;
         }
+        Charge.work(NAME_WORK * count);
         BoundValues ordered = reordered;
         ordered.reset(given.array());
         for (ColumnSpec marker : bound.markers()) {

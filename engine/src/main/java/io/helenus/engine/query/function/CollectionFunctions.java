@@ -9,6 +9,7 @@ import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.SetType;
 import io.helenus.sstable.model.ByteWriter;
+import io.helenus.sstable.model.RowKeys;
 import java.util.List;
 
 /// The collection functions: keys and values of a map, and count, minimum, maximum, sum and average of the elements.
@@ -107,17 +108,34 @@ final class CollectionFunctions {
     private static ForType<SimpleFunction.Body> extreme(int sign) {
         return type ->
                 (_, a, out) -> {
-                    byte[] best = null;
+                    CqlType element = element(type);
                     Elements elements = elements(type, a[0]);
+                    ByteWriter best = new ByteWriter();
+                    ByteWriter key = new ByteWriter();
+                    out.setNull();
                     while (elements.next()) {
-                        byte[] value = elements.toBytes();
-                        if (value != null
-                                && (best == null
-                                        || sign * element(type).compare(value, best) > 0)) {
-                            best = value;
+                        if (elements.length() < 0) {
+                            continue;
+                        }
+                        element.encodeKey(
+                                elements.array(),
+                                elements.offset(),
+                                elements.length(),
+                                false,
+                                key.clear());
+                        int order =
+                                RowKeys.compare(
+                                        key.array(),
+                                        0,
+                                        key.length(),
+                                        best.array(),
+                                        0,
+                                        best.length());
+                        if (out.isNull() || sign * order > 0) {
+                            best.clear().writeBytes(key.array(), 0, key.length());
+                            out.set(elements.array(), elements.offset(), elements.length());
                         }
                     }
-                    out.set(best);
                 };
     }
 

@@ -4,6 +4,7 @@ import io.helenus.cql.ast.QualifiedName;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.types.CqlType;
 import java.util.ArrayList;
 import java.util.List;
@@ -218,7 +219,7 @@ public final class Functions {
         try {
             return builtIn(call, arguments, expected, types);
         } catch (CqlException e) {
-            if (hasOthers) {
+            if (hasOthers && e.code() == ErrorCode.INVALID) {
                 return List.of();
             }
             throw e;

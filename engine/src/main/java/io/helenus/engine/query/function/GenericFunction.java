@@ -31,26 +31,30 @@ record GenericFunction(List<Parameter> parameters, int optional, Maker maker) {
             throw CqlException.invalid(
                     "Invalid number of arguments for function " + signature(name));
         }
-        List<@Nullable CqlType> told = new ArrayList<>();
+        List<@Nullable CqlType> inferred = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            told.add(infer(i, arguments, expected, List.of(), types));
+            inferred.add(infer(i, arguments, expected, List.of(), types));
         }
         List<CqlType> argumentTypes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            CqlType type = infer(i, arguments, expected, told, types);
-            String text = types.text(arguments.get(i));
+            CqlType type = infer(i, arguments, expected, inferred, types);
+            Term argument = arguments.get(i);
             if (type == null) {
                 throw CqlException.invalid(
                         "Cannot infer type of argument %s in call to function %s: use type casts to disambiguate"
-                                .formatted(text, signature(name)));
+                                .formatted(types.text(argument), signature(name)));
             }
             if (!parameters.get(i).accepts().test(type)) {
                 throw CqlException.invalid(
                         "Function system.%s requires %s, but found argument %s of type %s"
-                                .formatted(name, parameters.get(i).wanted(), text, type.cqlName()));
+                                .formatted(
+                                        name,
+                                        parameters.get(i).wanted(),
+                                        types.text(argument),
+                                        type.cqlName()));
             }
             argumentTypes.add(type);
-            told.set(i, type);
+            inferred.set(i, type);
         }
         return maker.make(name, argumentTypes, expected);
     }
@@ -59,9 +63,12 @@ record GenericFunction(List<Parameter> parameters, int optional, Maker maker) {
             int index,
             List<Term> arguments,
             @Nullable CqlType expected,
-            List<@Nullable CqlType> told,
+            List<@Nullable CqlType> inferred,
             ArgumentTypes types) {
-        return parameters.get(index).inference().infer(arguments.get(index), expected, told, types);
+        return parameters
+                .get(index)
+                .inference()
+                .infer(arguments.get(index), expected, inferred, types);
     }
 
     private String signature(String name) {

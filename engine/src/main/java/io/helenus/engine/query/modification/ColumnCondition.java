@@ -11,6 +11,8 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.ListType;
 import io.helenus.engine.types.MapType;
+import io.helenus.engine.types.value.Comparands;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +92,7 @@ public final class ColumnCondition {
         Slice scratch = new Slice();
         byte[] boundKey = key == null ? null : key(evaluation, key, scratch);
         if (values != null) {
-            return new Check(boundKey, list(evaluation, values, scratch));
+            return new Check(evaluation, boundKey, list(evaluation, values, scratch));
         }
         ValueTerm term = value;
         if (term == null) {
@@ -110,7 +112,7 @@ public final class ColumnCondition {
         }
         List<byte @Nullable []> one = new ArrayList<>(1);
         one.add(bound);
-        return new Check(boundKey, one);
+        return new Check(evaluation, boundKey, one);
     }
 
     /// Nothing is less or greater than a collection that is not there.
@@ -130,6 +132,8 @@ public final class ColumnCondition {
     /// Whether it is a collection of cells that has none, which is null.
     private boolean isNoCells(byte[] bytes) {
         return key == null
+                && operator != ComparisonOperator.CONTAINS
+                && operator != ComparisonOperator.CONTAINS_KEY
                 && column.isMultiCell()
                 && type.isCollection()
                 && Elements.count(bytes, 0, bytes.length) == 0;
@@ -186,11 +190,32 @@ public final class ColumnCondition {
     /// A condition with its values.
     public final class Check {
         private final byte @Nullable [] boundKey;
-        private final List<byte @Nullable []> bound;
+        private final @Nullable Comparands mapKey;
+        private final Comparands wanted;
+        private final boolean wantsNull;
 
-        private Check(byte @Nullable [] boundKey, List<byte @Nullable []> bound) {
+        private Check(
+                Evaluation evaluation, byte @Nullable [] boundKey, List<byte @Nullable []> bound) {
             this.boundKey = boundKey;
-            this.bound = bound;
+            mapKey =
+                    boundKey == null || column.type() instanceof ListType
+                            ? null
+                            : evaluation.comparands(
+                                    column.type().subTypes().getFirst(), List.of(boundKey));
+            CqlType compared =
+                    operator == ComparisonOperator.CONTAINS
+                            ? type.subTypes().getLast()
+                            : operator == ComparisonOperator.CONTAINS_KEY
+                                    ? type.subTypes().getFirst()
+                                    : type;
+            List<byte[]> present = new ArrayList<>(bound.size());
+            for (byte[] each : bound) {
+                if (each != null && !isNoCells(each)) {
+                    present.add(each);
+                }
+            }
+            wantsNull = present.size() < bound.size();
+            wanted = evaluation.comparands(compared, present);
         }
 
         public ColumnSchema column() {
@@ -201,40 +226,33 @@ public final class ColumnCondition {
         public boolean accepts(byte @Nullable [] actual) {
             byte[] compared = part(actual);
             if (operator == null) {
-                return bound.stream().anyMatch(one -> equal(compared, one));
+                return isWanted(compared);
             }
-            byte[] wanted = bound.getFirst();
+
             return switch (operator) {
-                case EQ -> equal(compared, wanted);
-                case NE -> !equal(compared, wanted);
-                case LT -> compared != null && type.compare(compared, wanted) < 0;
-                case LE -> compared != null && type.compare(compared, wanted) <= 0;
-                case GT -> compared != null && type.compare(compared, wanted) > 0;
-                case GE -> compared != null && type.compare(compared, wanted) >= 0;
-                case CONTAINS ->
-                        compared != null && contains(compared, wanted, type instanceof MapType);
-                case CONTAINS_KEY -> compared != null && contains(compared, wanted, false);
+                case EQ -> isWanted(compared);
+                case NE -> !isWanted(compared);
+                case LT -> compared != null && wanted.compare(compared, 0, compared.length) < 0;
+                case LE -> compared != null && wanted.compare(compared, 0, compared.length) <= 0;
+                case GT -> compared != null && wanted.compare(compared, 0, compared.length) > 0;
+                case GE -> compared != null && wanted.compare(compared, 0, compared.length) >= 0;
+                case CONTAINS -> compared != null && contains(compared, type instanceof MapType);
+                case CONTAINS_KEY -> compared != null && contains(compared, false);
                 case LIKE -> throw new IllegalStateException("The grammar has no LIKE here");
             };
         }
 
-        private boolean equal(byte @Nullable [] actual, byte @Nullable [] wanted) {
-            byte[] one = orNull(actual);
-            byte[] other = orNull(wanted);
-            if (one == null || other == null) {
-                return one == null && other == null;
-            }
-            return type.compare(one, other) == 0;
-        }
-
-        private byte @Nullable [] orNull(byte @Nullable [] bytes) {
-            return bytes != null && isNoCells(bytes) ? null : bytes;
+        private boolean isWanted(byte @Nullable [] actual) {
+            return actual == null || isNoCells(actual)
+                    ? wantsNull
+                    : wanted.contains(actual, 0, actual.length);
         }
 
         private byte @Nullable [] part(byte @Nullable [] actual) {
             if (actual == null || key == null && field == NO_FIELD) {
                 return actual;
             }
+            Charge.work(actual.length);
             Elements elements = new Elements().wrap(column.type(), actual, 0, actual.length);
             if (field != NO_FIELD) {
                 return nth(elements, field);
@@ -242,12 +260,12 @@ public final class ColumnCondition {
             if (boundKey == null) {
                 return null;
             }
-            if (column.type() instanceof ListType) {
+            if (mapKey == null) {
                 return nth(elements, ByteWriter.getInt(boundKey, 0));
             }
-            CqlType keyType = column.type().subTypes().getFirst();
+
             while (elements.next()) {
-                boolean found = keyType.compare(elements.toBytes(), boundKey) == 0;
+                boolean found = mapKey.contains(elements);
                 boolean _ = elements.next();
                 if (found) {
                     return elements.toBytes();
@@ -265,14 +283,12 @@ public final class ColumnCondition {
             return elements.toBytes();
         }
 
-        private boolean contains(byte[] actual, byte @Nullable [] wanted, boolean valuesOfMap) {
-            CqlType part = valuesOfMap ? type.subTypes().getLast() : type.subTypes().getFirst();
+        private boolean contains(byte[] actual, boolean valuesOfMap) {
             boolean isMap = type instanceof MapType;
             Elements elements = new Elements().wrap(type, actual, 0, actual.length);
             for (int i = 0; elements.next(); i++) {
                 boolean isKey = i % 2 == 0;
-                if ((!isMap || isKey != valuesOfMap)
-                        && part.compare(elements.toBytes(), wanted) == 0) {
+                if ((!isMap || isKey != valuesOfMap) && wanted.contains(elements)) {
                     return true;
                 }
             }

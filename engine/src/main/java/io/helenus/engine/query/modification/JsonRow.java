@@ -8,6 +8,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.InvalidValueException;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -19,6 +20,9 @@ import java.util.SequencedMap;
 /// separate term. Immutable.
 public final class JsonRow {
     private static final long MICROS_PER_MILLI = 1_000;
+
+    /// A column's term and operation, for which no token pays.
+    private static final int COLUMN_BYTES = 64;
 
     private final TableSchema table;
     private final ValueTerm text;
@@ -34,6 +38,7 @@ public final class JsonRow {
 
     /// What the row has for a column.
     public ValueTerm column(ColumnSchema column) {
+        Charge.memory(COLUMN_BYTES, "the columns of a statement");
         return new Column(this, column.name());
     }
 

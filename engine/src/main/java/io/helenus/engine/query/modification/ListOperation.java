@@ -10,11 +10,11 @@ import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
+import io.helenus.engine.types.value.Comparands;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -116,8 +116,8 @@ abstract class ListOperation extends ColumnOperation.Complex {
 
     /// `column = column - value`: all elements that equal one of the value's.
     static final class Discard extends ListOperation {
-        /// Units of work for one search in a sorted set.
-        private static final int SEARCH_WORK = 64;
+        /// How much larger small elements are as separate arrays than in the bound value.
+        private static final int SPLIT_FACTOR = 4;
 
         private final ValueTerm value;
 
@@ -137,17 +137,21 @@ abstract class ListOperation extends ColumnOperation.Complex {
             if (elements.isEmpty()) {
                 return;
             }
-            Charge.work((long) SEARCH_WORK * (elements.size() + slice.length() / Integer.BYTES));
+
             CqlType type = column.type().subTypes().getFirst();
-            Set<byte[]> unwanted = new TreeSet<>(type::compare);
+            long bytes = (long) SPLIT_FACTOR * slice.length();
+            Charge.memory(bytes, "list elements");
+            List<byte[]> values = new ArrayList<>();
             Elements given =
                     new Elements()
                             .wrap(column.type(), slice.array(), slice.offset(), slice.length());
             while (given.next()) {
-                unwanted.add(given.toBytes());
+                values.add(given.toBytes());
             }
+            Comparands unwanted = workspace.evaluation.comparands(type, values);
+            Charge.refund(bytes);
             for (StoredValues.Element element : elements) {
-                if (unwanted.contains(element.value())) {
+                if (unwanted.contains(element.value(), 0, element.value().length)) {
                     write(workspace, times, element, null, out);
                 }
             }

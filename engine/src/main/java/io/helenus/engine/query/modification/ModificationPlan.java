@@ -14,18 +14,22 @@ import io.helenus.engine.replication.read.PositionRange;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import io.helenus.sstable.model.RowWriter;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// What an INSERT, UPDATE or DELETE writes. Immutable; executing it fills mutations and touches no
 /// storage.
 public final class ModificationPlan {
 
+    private static final long OPERATION_WORK = 32;
     private static final byte[] STATIC_POSITION = {RowKeys.POSITION_STATIC};
 
     /// Which keys a statement writes to.
@@ -58,6 +62,7 @@ public final class ModificationPlan {
     private final boolean readsFirst;
     private final boolean editsAgain;
     private final boolean counts;
+    private final long rowWork;
     private final boolean isTransactional;
     private final @Nullable IfClause condition;
 
@@ -95,6 +100,7 @@ public final class ModificationPlan {
         this.editsAgain = readsFirst && (isRepeated(staticComplex) || isRepeated(rowComplex));
         this.counts = operations.stream().anyMatch(AddToCounter.class::isInstance);
         this.condition = condition;
+        rowWork = OPERATION_WORK * operations.size();
         isTransactional = table.options().isTransactional();
     }
 
@@ -110,11 +116,11 @@ public final class ModificationPlan {
 
     /// All operations on those columns to which some operation adds.
     private static <T extends ColumnOperation> List<T> accumulating(List<T> operations) {
-        List<ColumnSchema> columns =
+        Set<ColumnSchema> columns =
                 operations.stream()
                         .filter(ColumnOperation::accumulates)
                         .map(ColumnOperation::column)
-                        .toList();
+                        .collect(Collectors.toSet());
         return operations.stream().filter(each -> columns.contains(each.column())).toList();
     }
 
@@ -344,6 +350,7 @@ public final class ModificationPlan {
             return;
         }
         for (byte[] key : partitions.keys(workspace.evaluation)) {
+            chargeRow();
             writePartition(workspace, times, key, key.length, target);
         }
     }
@@ -390,6 +397,11 @@ public final class ModificationPlan {
             case ROWS -> writeRows(workspace, times, out);
         }
         IndexedSizes.check(table, out, before);
+    }
+
+    /// Charges one more execution for a row, as in an `IN` or a batch. An operation takes time even if it writes nothing.
+    public void chargeRow() {
+        Charge.work(rowWork);
     }
 
     private void deleteRanges(Workspace workspace, WriteTimes times, MutationWriter out) {
@@ -445,9 +457,11 @@ public final class ModificationPlan {
             writeStatics(workspace, times, staticSimple, staticComplex, out);
         }
         for (int i = 1; i < rows.size(); i++) {
+            chargeRow();
             writeStatics(workspace, times, accumulatingSimple, accumulatingComplex, out);
         }
         for (byte[][] values : rows) {
+            chargeRow();
             requireClustering(values.length == 0 || values[0].length > 0);
             workspace.spelling.clear();
             boolean spelled = !clustering.writeRow(values, position.clear(), workspace.spelling);

@@ -12,17 +12,24 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the stored values that a write depends on. Used by one statement, on a thread that may block.
+/// Reads the stored values that a write depends on. Used by one attempt of a batch, on a thread that may block.
 public final class StoredValueReader implements StoredValues {
+    private static final int READ_WORK = 5_000;
+
     private final Function<ReadCommand, RowAccess> reads;
     private final ReplicatedTable table;
     private final ReadCommand command = new ReadCommand();
     private final long nowSeconds;
     private final RowReader reader = new RowReader(Charge.peakOf("the collections of a row"));
+
+    // The statements of a batch do not see each other's writes, so those on one list share a read.
+    private byte[] lastList = {};
+    private List<Element> lastElements = List.of();
 
     public StoredValueReader(
             Function<ReadCommand, RowAccess> reads, ReplicatedTable table, long nowSeconds) {
@@ -31,8 +38,21 @@ public final class StoredValueReader implements StoredValues {
         this.nowSeconds = nowSeconds;
     }
 
+    public ReplicatedTable table() {
+        return table;
+    }
+
     @Override
     public List<Element> elements(ByteWriter partition, ByteWriter position, ColumnSchema column) {
+        byte[] list =
+                new ByteWriter()
+                        .writeBytes(partition.toArray())
+                        .writeBytes(position.toArray())
+                        .writeInt(column.id())
+                        .toArray();
+        if (Arrays.equals(list, lastList)) {
+            return lastElements;
+        }
         List<Element> elements = new ArrayList<>();
 
         read(
@@ -52,7 +72,9 @@ public final class StoredValueReader implements StoredValues {
                                                 reader.elementLength(i))));
                     }
                 });
-        return elements;
+        lastList = list;
+        lastElements = Collections.unmodifiableList(elements);
+        return lastElements;
     }
 
     @Override
@@ -80,6 +102,7 @@ public final class StoredValueReader implements StoredValues {
     /// @param take looks at the reader if the row is there
     private void read(
             ByteWriter partition, ByteWriter position, ColumnSchema column, Runnable take) {
+        Charge.work(READ_WORK);
         int[] slots = new int[column.id() + 1];
         Arrays.fill(slots, RowReader.UNWANTED);
         slots[column.id()] = 0;

@@ -12,9 +12,13 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.Names;
+import io.helenus.engine.types.value.Comparands;
+import io.helenus.engine.util.budget.Charge;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// One condition that is checked row by row: what ALLOW FILTERING permits.
@@ -133,7 +137,7 @@ public final class RowFilter {
         Slice scratch = new Slice();
         if (values != null) {
             List<byte[]> all = values.evaluate(evaluation, scratch);
-            return new Check(column, operator, all, null, null, null);
+            return new Check(evaluation, column, operator, all, null, null, null);
         }
         ValueTerm term = value;
         if (term == null) {
@@ -141,7 +145,7 @@ public final class RowFilter {
         }
         term.evaluate(evaluation, scratch);
         if (operator == Operator.LIKE) {
-            return bindPattern(scratch);
+            return bindPattern(evaluation, scratch);
         }
         byte[] bound = required(scratch, key == null ? "value" : "map value");
         byte[] boundKey = null;
@@ -150,10 +154,10 @@ public final class RowFilter {
             boundKey = required(scratch, "map key");
         }
         ColumnIndex index = indexes.isEmpty() ? null : indexes.getFirst();
-        return new Check(column, operator, List.of(bound), boundKey, index, null);
+        return new Check(evaluation, column, operator, List.of(bound), boundKey, index, null);
     }
 
-    private Check bindPattern(Slice bound) {
+    private Check bindPattern(Evaluation evaluation, Slice bound) {
         byte[] text = bound.isUnset() ? new byte[0] : required(bound, "value");
         TextPattern pattern = TextPattern.of(text);
         if (pattern.text().length == 0) {
@@ -161,7 +165,14 @@ public final class RowFilter {
         }
         for (ColumnIndex index : indexes) {
             if (index.answers(pattern.kind())) {
-                return new Check(column, operator, List.of(pattern.text()), null, index, pattern);
+                return new Check(
+                        evaluation,
+                        column,
+                        operator,
+                        List.of(pattern.text()),
+                        null,
+                        index,
+                        pattern);
             }
         }
         throw CqlException.invalid(
@@ -185,6 +196,8 @@ public final class RowFilter {
 
     /// A condition with its values.
     public static final class Check {
+        private static final int TERM_WORK = 32;
+
         private final ColumnSchema column;
         private final Operator operator;
         private final List<byte[]> values;
@@ -195,7 +208,12 @@ public final class RowFilter {
         /// What stands for the value.
         private final List<byte[]> wanted;
 
+        private final CqlType comparedType;
+        private final Comparands comparands;
+        private final @Nullable Comparands mapKey;
+
         private Check(
+                Evaluation evaluation,
                 ColumnSchema column,
                 Operator operator,
                 List<byte[]> values,
@@ -209,6 +227,18 @@ public final class RowFilter {
             this.index = index;
             this.pattern = pattern;
             wanted = index == null ? values : index.terms(values.getFirst());
+            CqlType type = column.type();
+            comparedType =
+                    switch (operator) {
+                        case CONTAINS, ELEMENT -> type.subTypes().getLast();
+                        case CONTAINS_KEY -> type.subTypes().getFirst();
+                        default -> type;
+                    };
+            comparands = evaluation.comparands(comparedType, values);
+            mapKey =
+                    key == null
+                            ? null
+                            : evaluation.comparands(type.subTypes().getFirst(), List.of(key));
         }
 
         public ColumnSchema column() {
@@ -245,57 +275,62 @@ public final class RowFilter {
             return List.of(index.searchRange(lower, upper));
         }
 
-        /// Whether a row's value, null if it has none, meets the condition. Collections come as
-        /// their bytes on the wire.
-        public boolean accepts(byte @Nullable [] actual) {
-            if (actual == null) {
+        /// Whether a row's value meets the condition. Collections come as their bytes on the wire.
+        public boolean accepts(Slice actual) {
+            if (!actual.hasBytes()) {
                 return false;
             }
-            CqlType type = column.type();
+            byte[] array = actual.array();
             return switch (operator) {
-                case EQ, LIKE -> isWanted(type, actual);
-                case LT, LE, GT, GE -> isInRange(type, actual);
-                case IN -> isAny(type, actual);
-                case CONTAINS -> contains(actual, type instanceof MapType ? 1 : 0);
-                case CONTAINS_KEY -> contains(actual, 0);
-                case ELEMENT -> hasElement(actual);
+                case EQ, LIKE -> isWanted(array, actual.offset(), actual.length());
+                case LT, LE, GT, GE -> isInRange(actual);
+                case IN -> comparands.contains(array, actual.offset(), actual.length());
+                case CONTAINS, CONTAINS_KEY, ELEMENT -> hasElement(actual);
             };
         }
 
         /// Whether a value has all terms that the sought one has.
-        private boolean isWanted(CqlType type, byte @Nullable [] actual) {
-            if (actual == null) {
+        private boolean isWanted(byte[] array, int offset, int length) {
+            if (length < 0) {
                 return false;
             }
             if (index == null || !index.hasOwnTerms()) {
-                return type.compare(actual, values.getFirst()) == 0
-                        && (index == null || !index.leavesOut(actual));
+                return comparands.contains(array, offset, length)
+                        && (index == null
+                                || !index.leavesOut(
+                                        Arrays.copyOfRange(array, offset, offset + length)));
             }
-            List<byte[]> terms = index.terms(actual);
+            Charge.work((long) TERM_WORK * length);
+            List<byte[]> terms = index.terms(Arrays.copyOfRange(array, offset, offset + length));
             for (byte[] each : wanted) {
-                if (!hasTerm(type, terms, each)) {
+                if (!hasTerm(terms, each)) {
                     return false;
                 }
             }
             return !wanted.isEmpty();
         }
 
-        private boolean hasTerm(CqlType type, List<byte[]> terms, byte[] term) {
+        private boolean hasTerm(List<byte[]> terms, byte[] term) {
+            Charge.work((long) terms.size() * (TERM_WORK + term.length));
             for (byte[] each : terms) {
-                if (pattern == null ? type.compare(each, term) == 0 : pattern.isMet(each, term)) {
+                if (pattern == null
+                        ? comparedType.compare(each, term) == 0
+                        : pattern.isMet(each, term)) {
                     return true;
                 }
             }
             return false;
         }
 
-        private boolean isInRange(CqlType type, byte[] actual) {
-            byte[] bound = values.getFirst();
-            return isInRange(type.compare(actual, bound))
-                    && (index == null
-                            || !index.leavesOut(actual)
-                                    && (!index.mapsAddresses()
-                                            || isInRange(InetOrder.compare(actual, bound))));
+        private boolean isInRange(Slice actual) {
+            boolean isInRange =
+                    isInRange(comparands.compare(actual.array(), actual.offset(), actual.length()));
+            if (!isInRange || index == null) {
+                return isInRange;
+            }
+            byte[] value = Objects.requireNonNull(actual.copy());
+            return !index.leavesOut(value)
+                    && (!index.mapsAddresses() || isInRange(InetOrder.compare(value, value())));
         }
 
         /// @param order of a value and the bound
@@ -308,37 +343,20 @@ public final class RowFilter {
             };
         }
 
-        private boolean isAny(CqlType type, byte[] actual) {
-            for (byte[] value : values) {
-                if (type.compare(actual, value) == 0) {
-                    return true;
-                }
-            }
-            return false;
-        }
-
-        /// @param skip parts before the one to look at: 1 for the values of a map
-        private boolean contains(byte[] actual, int skip) {
-            CqlType part = column.type().subTypes().get(skip);
-            boolean map = column.type() instanceof MapType;
-            Elements elements = new Elements().wrap(column.type(), actual, 0, actual.length);
+        private boolean hasElement(Slice actual) {
+            Elements elements =
+                    new Elements()
+                            .wrap(column.type(), actual.array(), actual.offset(), actual.length());
+            boolean isMap = column.type() instanceof MapType;
+            boolean isCandidate = true;
             for (int i = 0; elements.next(); i++) {
-                if ((!map || i % 2 == skip) && isWanted(part, elements.toBytes())) {
+                boolean isKey = isMap && i % 2 == 0;
+                if (isKey && mapKey != null) {
+                    isCandidate = mapKey.contains(elements);
+                } else if (isCandidate
+                        && isKey == (operator == Operator.CONTAINS_KEY)
+                        && isWanted(elements.array(), elements.offset(), elements.length())) {
                     return true;
-                }
-            }
-            return false;
-        }
-
-        private boolean hasElement(byte[] actual) {
-            CqlType keyType = column.type().subTypes().getFirst();
-            CqlType valueType = column.type().subTypes().getLast();
-            Elements elements = new Elements().wrap(column.type(), actual, 0, actual.length);
-            while (elements.next()) {
-                boolean found = keyType.compare(elements.toBytes(), key) == 0;
-                elements.next();
-                if (found) {
-                    return isWanted(valueType, elements.toBytes());
                 }
             }
             return false;

@@ -14,6 +14,7 @@ import io.helenus.engine.query.statement.Statement;
 import io.helenus.engine.query.statement.StatementBinder;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaChange;
+import io.helenus.engine.util.budget.MeasuringAccount;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.HexFormat;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,9 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// Prepares statements, keeps them bound to the current schema, and evicts those whose tables were dropped. Any thread.
 final class Preparation {
-    /// Of the texts of all prepared statements, which take several times as much with all that belongs
-    /// to them.
-    private static final long PREPARED_CHARS_MAX = 16 << 20;
 
     private final SchemaAuthority schemas;
     private final Tables tables;
@@ -39,12 +37,13 @@ final class Preparation {
             Tables tables,
             QueryProcessor.PreparedStore preparedStore,
             LongSupplier wallMicros,
-            int preparedMax) {
+            int preparedMax,
+            long preparedBytesMax) {
         this.schemas = schemas;
         this.tables = tables;
         this.preparedStore = preparedStore;
         this.wallMicros = wallMicros;
-        prepared = new PreparedStatements(preparedMax, PREPARED_CHARS_MAX);
+        prepared = new PreparedStatements(preparedMax, preparedBytesMax);
     }
 
     /// The statement with the id of [PreparedId#BYTES] bytes; null if there is none.
@@ -191,14 +190,17 @@ final class Preparation {
     /// A statement that names the keyspaces of all its tables has one id, whatever keyspace is in use:
     /// drivers that prepare it again on another connection count on that.
     private PreparedStatement parse(@Nullable String currentKeyspace, String text) {
-        CqlParser.Parsed parsed = StatementBinder.parse(text);
-        String keyspace =
-                StatementBinder.namesKeyspaces(parsed.statement()) ? null : currentKeyspace;
-        Statement.Bound bound =
-                new StatementBinder(schemas.current(), tables, keyspace).bind(parsed, text);
-        PreparedId id = PreparedId.of(keyspace, text);
-        byte[] known = preparedStore.knownMetadata(id.bytes());
-        return new PreparedStatement(id, text, keyspace, parsed, bound, known, changes);
+        try (MeasuringAccount size = new MeasuringAccount()) {
+            CqlParser.Parsed parsed = StatementBinder.parse(text);
+            String keyspace =
+                    StatementBinder.namesKeyspaces(parsed.statement()) ? null : currentKeyspace;
+            Statement.Bound bound =
+                    new StatementBinder(schemas.current(), tables, keyspace).bind(parsed, text);
+            PreparedId id = PreparedId.of(keyspace, text);
+            byte[] known = preparedStore.knownMetadata(id.bytes());
+            return new PreparedStatement(
+                    id, text, keyspace, parsed, bound, known, changes, size.bytes());
+        }
     }
 
     /// Takes back a statement that was prepared before a restart. One that no longer fits the schema is

@@ -59,6 +59,7 @@ final class PreparedStatement implements RequestHandler.Prepared {
     private final CqlParser.Parsed parsed;
     private final Set<UUID> tableIds;
     private final AtomicInteger changes;
+    private final long bytes;
     private volatile Binding binding;
     private int place; // set before others see the statement
     private volatile int preparedAt;
@@ -75,7 +76,9 @@ final class PreparedStatement implements RequestHandler.Prepared {
             CqlParser.Parsed parsed,
             Statement.Bound bound,
             byte @Nullable [] knownMetadata,
-            AtomicInteger changes) {
+            AtomicInteger changes,
+            long bytes) {
+        this.bytes = bytes;
         this.id = id;
         this.idBytes = id.bytes();
         this.text = text;
@@ -135,6 +138,11 @@ final class PreparedStatement implements RequestHandler.Prepared {
 
     int preparedAt() {
         return preparedAt;
+    }
+
+    /// The estimated memory of its text, syntax tree and plan.
+    long bytes() {
+        return bytes;
     }
 
     PreparedId preparedId() {

@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/// The node's cache of prepared statements, bounded by count and by total text length. A client that executes an
+/// The node's cache of prepared statements, bounded by count and by memory. A client that executes an
 /// evicted statement gets UNPREPARED. Any thread.
 ///
 /// Eviction approximates LRU with the clock algorithm: a look-up marks its statement, and a marked statement survives
 /// one sweep.
 final class PreparedStatements {
     private final int max;
-    private final long charsMax;
+    private final long bytesMax;
     private final ConcurrentHashMap<PreparedId, PreparedStatement> byId = new ConcurrentHashMap<>();
 
     // Guarded by this.
     private final Deque<PreparedStatement> round = new ArrayDeque<>();
     private final BitSet places = new BitSet(); // those taken
-    private long chars;
+    private long bytes;
 
-    PreparedStatements(int max, long charsMax) {
+    PreparedStatements(int max, long bytesMax) {
         this.max = max;
-        this.charsMax = charsMax;
+        this.bytesMax = bytesMax;
     }
 
     @Nullable PreparedStatement get(PreparedId id) {
@@ -41,7 +41,7 @@ final class PreparedStatements {
         if (known != null) {
             return known;
         }
-        chars += statement.text().length();
+        bytes += statement.bytes();
         dropUnused();
         int place = places.nextClearBit(0);
         places.set(place);
@@ -54,7 +54,7 @@ final class PreparedStatements {
     /// Until there is room for one that is not in the round yet. Two rounds at most: the first one takes
     /// all marks away.
     private void dropUnused() {
-        while (!round.isEmpty() && (round.size() >= max || chars > charsMax)) {
+        while (!round.isEmpty() && (round.size() >= max || bytes > bytesMax)) {
             PreparedStatement oldest = round.remove();
             if (oldest.takeUsed()) {
                 round.add(oldest);
@@ -77,7 +77,7 @@ final class PreparedStatements {
     }
 
     private void leftRound(PreparedStatement statement) {
-        chars -= statement.text().length();
+        bytes -= statement.bytes();
         places.clear(statement.place());
     }
 

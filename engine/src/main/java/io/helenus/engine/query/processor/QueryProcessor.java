@@ -71,6 +71,7 @@ public final class QueryProcessor implements RequestHandler {
 
     /// @param wallMicros microseconds since 1970
     /// @param preparedMax how many prepared statements are kept
+    /// @param preparedBytesMax how much memory they may use
     /// @param self where other nodes reach this one: read failures report it
     /// @param metrics records the cost of requests
     public QueryProcessor(
@@ -84,6 +85,7 @@ public final class QueryProcessor implements RequestHandler {
             TimeUuids timeUuids,
             LongSupplier wallMicros,
             int preparedMax,
+            long preparedBytesMax,
             ReadLimits limits,
             BatchLimits batchLimits,
             Guardrails guardrails,
@@ -93,7 +95,9 @@ public final class QueryProcessor implements RequestHandler {
         this.tables = tables;
         this.roles = roles;
         this.coordinator = coordinator;
-        preparation = new Preparation(schemas, tables, preparedStore, wallMicros, preparedMax);
+        preparation =
+                new Preparation(
+                        schemas, tables, preparedStore, wallMicros, preparedMax, preparedBytesMax);
         clock = new WriteClock(wallMicros);
         coordinator.clock().track(clock);
         coordinator.clock().track(timeUuids);

@@ -67,26 +67,26 @@ public final class TraceTables {
     private final InetSocketAddress self;
     private final Runnable preparation;
     private final Executor executor;
-    private final Consumer<Runnable> patience;
+    private final Consumer<Runnable> timeout;
     private final ClientState client = ClientState.internal("tracing");
 
     /// @param self where other nodes reach this one
     /// @param preparation makes the tables if they are not there; may wait
     /// @param executor runs what may wait
-    /// @param patience runs something when a client has waited long enough for its trace
+    /// @param timeout runs something when a client has waited long enough for its trace
     public TraceTables(
             QueryProcessor queries,
             TimeUuids ids,
             InetSocketAddress self,
             Runnable preparation,
             Executor executor,
-            Consumer<Runnable> patience) {
+            Consumer<Runnable> timeout) {
         this.queries = queries;
         this.ids = ids;
         this.self = self;
         this.preparation = preparation;
         this.executor = executor;
-        this.patience = patience;
+        this.timeout = timeout;
     }
 
     /// Keeps a trace that has ended, and what is told of it later.
@@ -108,7 +108,7 @@ public final class TraceTables {
                         then.run();
                     }
                 };
-        patience.accept(once);
+        timeout.accept(once);
         execute(
                 () -> {
                     preparation.run();
@@ -171,9 +171,14 @@ public final class TraceTables {
             return;
         }
         write(
-                (request, told) ->
+                (request, later) ->
                         queries.batch(
-                                BatchKind.UNLOGGED, entries, request, new ByteWriter(), true, told),
+                                BatchKind.UNLOGGED,
+                                entries,
+                                request,
+                                new ByteWriter(),
+                                true,
+                                later),
                 then);
     }
 
@@ -185,9 +190,9 @@ public final class TraceTables {
         values.texts(session.parameters).text(session.activity);
         values.int64(session.begunMicros / MICROS_PER_MILLI);
         write(
-                (request, told) -> {
+                (request, later) -> {
                     request.values = values.bound();
-                    return queries.query(SESSION, request, new ByteWriter(), true, told);
+                    return queries.query(SESSION, request, new ByteWriter(), true, later);
                 },
                 then);
     }
@@ -232,7 +237,7 @@ public final class TraceTables {
         request.consistency = level;
         Outcome outcome;
         try {
-            outcome = attempt.run(request, new Told(then, otherwise));
+            outcome = attempt.run(request, new WriteCompletion(then, otherwise));
         } catch (CqlException e) {
             otherwise.accept(e);
             return;
@@ -242,7 +247,8 @@ public final class TraceTables {
         }
     }
 
-    private record Told(Runnable then, Consumer<CqlException> otherwise) implements Completion {
+    private record WriteCompletion(Runnable then, Consumer<CqlException> otherwise)
+            implements Completion {
         @Override
         public void done(byte[] body, List<String> warnings) {
             then.run();

@@ -10,6 +10,7 @@ import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.value.TimeUuids;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.engine.util.tracing.TraceSampling;
 import io.helenus.sstable.model.ByteWriter;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// read the trace at once and retry only for some milliseconds.
 public final class TracedRequests implements RequestHandler {
     private static final int MAX_VALUE_CHARS = 1000;
+    private static final int FORMATTED_BYTES_MAX = 64 << 10;
+    private static final int STATEMENT_CHARS_MAX = 64 << 10;
 
     private final QueryProcessor queries;
     private final TraceTables store;
@@ -53,6 +56,14 @@ public final class TracedRequests implements RequestHandler {
         this.sampling = sampling;
     }
 
+    /// A trace outlives its request and its account, so its size is bounded.
+    private static String shown(String statement) {
+        String text = PasswordRedaction.redact(statement);
+        return text.length() <= STATEMENT_CHARS_MAX
+                ? text
+                : text.substring(0, STATEMENT_CHARS_MAX) + "...";
+    }
+
     private boolean isTraced(Request request, boolean ioAllowed) {
         if (request.tracing || request.isSampled) {
             return true;
@@ -73,7 +84,7 @@ public final class TracedRequests implements RequestHandler {
         if (!ioAllowed) {
             return Outcome.NEEDS_IO;
         }
-        String shown = PasswordRedaction.redact(text);
+        String shown = shown(text);
         Session session = new Session("Execute CQL3 query", shown, request, later);
         session.trace.add("Parsing " + shown);
         return session.run(end -> queries.query(text, request, body, true, end), body);
@@ -108,11 +119,7 @@ public final class TracedRequests implements RequestHandler {
             return Outcome.NEEDS_IO;
         }
         Session session =
-                new Session(
-                        "Execute CQL3 prepared query",
-                        PasswordRedaction.redact(statement.text()),
-                        request,
-                        later);
+                new Session("Execute CQL3 prepared query", shown(statement.text()), request, later);
         if (statement instanceof PreparedStatement prepared) {
             session.addValues(prepared.markers(), request.values);
         }
@@ -185,6 +192,11 @@ public final class TracedRequests implements RequestHandler {
             if (values.isUnset(index)) {
                 return "<unset>";
             }
+            if (values.length(index) > FORMATTED_BYTES_MAX) {
+                return "<%d bytes>".formatted(values.length(index));
+            }
+            Charge.memory(4L * Math.clamp(values.length(index), 64, MAX_VALUE_CHARS), "a trace");
+            Charge.work(8L * values.length(index));
             byte[] value = values.copy(index);
             String text;
             try {

@@ -15,6 +15,7 @@ import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// and the rows that the conditions refer to. Also produces the result that the client receives if the conditions are
 /// not met. One instance for each request.
 public final class ExistingRows {
+    private static final long CELL_BYTES = 16;
+
     private final TableSchema table;
     private final FetchedColumns fetched;
     private final StoredRow row;
@@ -127,10 +130,14 @@ public final class ExistingRows {
     }
 
     private byte[] @Nullable [] values() {
+        if (!rows.isEmpty()) {
+            Charge.memory(CELL_BYTES * fetched.size(), "the rows of conditions");
+        }
         byte[][] values = new byte[fetched.size()][];
         for (int i = 0; i < values.length; i++) {
             row.get(i, slice);
-            values[i] = slice.copy();
+            // The size of one row is bounded, but a batch can name many.
+            values[i] = rows.isEmpty() ? slice.copy() : slice.retainedCopy();
         }
         return values;
     }
@@ -174,26 +181,31 @@ public final class ExistingRows {
             Masks masks,
             int protocolVersion,
             ByteWriter body) {
-        List<byte[] @Nullable []> told = new ArrayList<>(rows.values());
-        if (told.isEmpty() && tellsStatics(known)) {
-            told.add(statics);
+        List<byte[] @Nullable []> returned = new ArrayList<>(rows.values());
+        if (returned.isEmpty() && tellsStatics(known)) {
+            returned.add(statics);
         }
-        List<ColumnSchema> columns = told.isEmpty() ? List.of() : shown;
+        List<ColumnSchema> columns = returned.isEmpty() ? List.of() : shown;
         AppliedColumn.writeMetadata(table, columns, protocolVersion, body);
-        body.writeInt(Math.max(1, told.size()));
-        if (told.isEmpty()) {
+        body.writeInt(Math.max(1, returned.size()));
+        if (returned.isEmpty()) {
             AppliedColumn.writeValue(false, body);
         }
-        for (byte[][] values : told) {
+        BitSet knownIds = new BitSet();
+        known.forEach(column -> knownIds.set(column.id()));
+        for (byte[][] values : returned) {
             AppliedColumn.writeValue(false, body);
             for (ColumnSchema column : columns) {
-                boolean isKnown = column.isPrimaryKey() || known.contains(column);
+                boolean isKnown = column.isPrimaryKey() || knownIds.get(column.id());
                 byte[] value =
                         isKnown
                                 ? masks.apply(column, values[fetched.add(column)], row.evaluation())
                                 : null;
                 body.writeInt(value == null ? -1 : value.length);
                 if (value != null) {
+                    if (returned.size() > 1) {
+                        Charge.memory(2L * value.length, "the result of a conditional batch");
+                    }
                     body.writeBytes(value);
                 }
             }

@@ -234,7 +234,7 @@ final class RowScanner {
         List<RowFilter.Check> checks = values.checks();
         for (int i = 0; i < checks.size(); i++) {
             candidate.get(plan().filterColumns().get(i), slice);
-            if (!checks.get(i).accepts(slice.copy())) {
+            if (!checks.get(i).accepts(slice)) {
                 return false;
             }
         }

@@ -21,6 +21,8 @@ import java.util.Arrays;
 /// The current row of a table in storage. Key columns are taken from the row key, cells from the row reader; values of
 /// the static row are copied when it is read, and apply to all rows of its partition. Reused; one thread.
 final class StoredRow implements RowValues {
+    private static final int SMALL_BYTES = 1024;
+
     private final RowReader reader;
     private final Evaluation evaluation;
     private FetchedColumns columns;
@@ -157,7 +159,7 @@ final class StoredRow implements RowValues {
                         at,
                         PartitionKeys.valueLength(keyArray, at, length, partitionColumns));
             }
-            case CLUSTERING -> clustering(column, out);
+            case CLUSTERING -> clustering(index, column, out);
             case STATIC -> {
                 if (staticLength[index] < 0) {
                     out.setNull();
@@ -196,7 +198,7 @@ final class StoredRow implements RowValues {
         out.set(scratch.array(), wholeOffset[index], wholeLength[index]);
     }
 
-    private void clustering(ColumnSchema column, Slice out) {
+    private void clustering(int index, ColumnSchema column, Slice out) {
         if (!hasRow) {
             out.setNull();
             return;
@@ -205,6 +207,10 @@ final class StoredRow implements RowValues {
             byte[] array = reader.cellArray();
             int at = Spellings.lengthOffset(array, reader.spellingOffset(), column.position());
             out.set(array, at + Integer.BYTES, ByteWriter.getInt(array, at));
+            return;
+        }
+        if (wholeLength[index] >= 0) {
+            out.set(scratch.array(), wholeOffset[index], wholeLength[index]);
             return;
         }
         int at = keyOffset + RowKeys.partitionLength(keyArray, keyOffset);
@@ -219,6 +225,12 @@ final class StoredRow implements RowValues {
         int start = scratch.length();
         column.type().decodeKey(keyArray, at, column.descending(), scratch);
         out.set(scratch.array(), start, scratch.length() - start);
+        if (scratch.length() > SMALL_BYTES) {
+            // A select list may name the column many times.
+            wholeOffset[index] = start;
+            wholeLength[index] = out.length();
+            hasWholes = true;
+        }
     }
 
     /// The wire bytes of a multi-cell column.
@@ -289,7 +301,7 @@ final class StoredRow implements RowValues {
                     out.writeBytes(reader.cellArray(), reader.cellOffset(slot), length);
                 }
             }
-            case PARTITION_KEY, STATIC -> {
+            case PARTITION_KEY, CLUSTERING, STATIC -> {
                 Slice slice = evaluation.scratch();
                 get(index, slice);
                 out.writeInt(slice.length());
@@ -297,7 +309,6 @@ final class StoredRow implements RowValues {
                     out.writeBytes(slice.array(), slice.offset(), slice.length());
                 }
             }
-            case CLUSTERING -> writeClustering(column, out);
         }
     }
 
@@ -311,15 +322,6 @@ final class StoredRow implements RowValues {
         out.writeInt(0);
         writeElements(column.type(), slot, out);
         out.setInt(lengthAt, out.length() - lengthAt - Integer.BYTES);
-    }
-
-    private void writeClustering(ColumnSchema column, ByteWriter out) {
-        Slice slice = evaluation.scratch();
-        clustering(column, slice);
-        out.writeInt(slice.length());
-        if (slice.length() > 0) {
-            out.writeBytes(slice.array(), slice.offset(), slice.length());
-        }
     }
 
     @Override

@@ -92,7 +92,7 @@ final class VirtualScan {
         List<RowFilter.Check> checks = values.checks();
         for (int i = 0; i < checks.size(); i++) {
             row.get(plan.filterColumns().get(i), slice);
-            if (!checks.get(i).accepts(slice.copy())) {
+            if (!checks.get(i).accepts(slice)) {
                 return;
             }
         }

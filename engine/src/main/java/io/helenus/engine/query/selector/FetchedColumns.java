@@ -4,9 +4,11 @@ import io.helenus.engine.schema.ColumnKind;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.HiddenCells;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.Projection;
 import io.helenus.sstable.model.RowReader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +16,15 @@ import org.jspecify.annotations.Nullable;
 /// The columns that a statement fetches. Each has an index, and those stored in cells also have a slot in the row
 /// reader. Filled while the statement is bound, and read-only afterwards.
 public final class FetchedColumns {
+    private static final String PLAN = "the columns of a statement";
+
+    /// A column's selector and result metadata. With `SELECT *` no token pays for them.
+    private static final int COLUMN_BYTES = 192;
+
     private final TableSchema table;
     private final HiddenCells hidden;
     private final List<ColumnSchema> columns = new ArrayList<>();
+    private final int[] indexOfColumnId;
     private final BitSet unneeded = new BitSet();
     private int[] slotOfColumnId;
     private int slots;
@@ -25,6 +33,9 @@ public final class FetchedColumns {
     public FetchedColumns(TableSchema table, HiddenCells hidden) {
         this.table = table;
         this.hidden = hidden;
+        Charge.memory(2L * Integer.BYTES * table.nextColumnId(), PLAN);
+        indexOfColumnId = new int[table.nextColumnId()];
+        Arrays.fill(indexOfColumnId, -1);
         slotOfColumnId = new int[table.nextColumnId()];
         for (int id = 0; id < slotOfColumnId.length; id++) {
             slotOfColumnId[id] =
@@ -41,10 +52,11 @@ public final class FetchedColumns {
 
     /// Index of the column, which is added if it is new.
     public int add(ColumnSchema column) {
-        int known = columns.indexOf(column);
-        if (known >= 0) {
-            return known;
+        if (has(column)) {
+            return indexOfColumnId[column.id()];
         }
+        indexOfColumnId[column.id()] = columns.size();
+        Charge.memory(COLUMN_BYTES, PLAN);
         columns.add(column);
         unneeded.clear(column.id());
         if (!column.isPrimaryKey()) {
@@ -73,7 +85,7 @@ public final class FetchedColumns {
     }
 
     public boolean has(ColumnSchema column) {
-        return columns.contains(column);
+        return indexOfColumnId[column.id()] >= 0;
     }
 
     public int size() {

@@ -21,6 +21,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.VectorType;
+import io.helenus.engine.util.budget.Charge;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -282,6 +283,12 @@ public final class SelectorBinder {
 
     /// The name that a result column has without an alias.
     public String name(Term term) {
+        String name = format(term);
+        Charge.work(name.length()); // each level of nesting copies it
+        return name;
+    }
+
+    private String format(Term term) {
         return switch (term) {
             case Term.Column(var column) -> column.text();
             case Term.CountRows _ -> "count";

@@ -78,6 +78,9 @@ public final class StatementBinder {
     /// Per token: the parse tree, which is garbage once the statement is parsed.
     private static final int TREE_BYTES = 192;
 
+    /// Per statement, also within a batch: the parts of a plan that do not depend on its length.
+    private static final int PLAN_BYTES = 512;
+
     private static final int TOKEN_WORK = 600;
 
     /// By keyspace. The statements of a batch share them, and so their limits.
@@ -520,6 +523,7 @@ public final class StatementBinder {
     }
 
     private TermBinder binder(TableSchema table, Markers markers) {
+        Charge.memory(PLAN_BYTES, PARSED);
         List<CqlType> keyTypes = table.partitionKey().stream().map(ColumnSchema::type).toList();
         UserFunctions users = new UserFunctions(schema, table.keyspace(), tables.functions());
         return new TermBinder(resolver(table.keyspace()), new Functions(keyTypes, users), markers);

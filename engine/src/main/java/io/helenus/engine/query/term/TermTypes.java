@@ -3,6 +3,7 @@ package io.helenus.engine.query.term;
 import io.helenus.cql.CqlFormatter;
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.query.function.ArgumentTypes;
 import io.helenus.engine.query.function.Functions;
 import io.helenus.engine.query.function.TypeMatch;
@@ -15,6 +16,7 @@ import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.VectorType;
 import io.helenus.engine.types.number.BigNumbers;
+import io.helenus.engine.util.budget.Charge;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Infers the types of terms before their target type is known, to resolve function overloads as Apache Cassandra does.
@@ -35,6 +38,9 @@ public class TermTypes implements ArgumentTypes {
     /// Of no `bigint` the text is longer.
     private static final int LONG_DIGITS = 20;
 
+    private static final int LONG_LITERAL_CHARS = 64;
+    private static final int FIT_WORK = 40;
+
     private final TypeResolver resolver;
     private final Functions functions;
 
@@ -43,6 +49,11 @@ public class TermTypes implements ArgumentTypes {
 
     /// The same for the types that calls have by themselves; null for those that have none.
     private final IdentityHashMap<Term, @Nullable CqlType> resultTypes = new IdentityHashMap<>();
+
+    /// Finding the type of a long literal reads all of it.
+    private final IdentityHashMap<Term, NativeType> longLiterals = new IdentityHashMap<>(1);
+
+    private int trials;
 
     public TermTypes(TypeResolver resolver, Functions functions) {
         this.resolver = resolver;
@@ -55,6 +66,9 @@ public class TermTypes implements ArgumentTypes {
 
     @Override
     public String text(Term term) {
+        if (trials > 0) {
+            return ""; // the error is discarded, and the term may be large
+        }
         return switch (term) {
             case Term.BindMarker _ -> "?";
             case Term.TypeHint(var type, Term of) ->
@@ -65,6 +79,7 @@ public class TermTypes implements ArgumentTypes {
 
     @Override
     public final TypeMatch fit(Term term, CqlType type) {
+        Charge.work(FIT_WORK);
         if (term instanceof Term.Literal literal) {
             return fitOfLiteral(literal, type);
         }
@@ -115,24 +130,34 @@ public class TermTypes implements ArgumentTypes {
     /// Where a part of the call has no overload for the type, Apache Cassandra may choose one all the same. What is
     /// wrong with a call is said when it is bound: then more is known.
     protected TypeMatch fitOfCall(Term call, CqlType type) {
-        try {
-            CqlType returned = functions.resolve(call, type, this).returnType();
-            TypeMatch fit =
-                    TypeMatch.fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
-            return functions.isGeneric(call) ? fit.and(TypeMatch.WEAK) : fit;
-        } catch (CqlException e) {
+        CqlType returned = attempt(() -> functions.resolve(call, type, this).returnType());
+        if (returned == null) {
             return fitsAnyhow(call, type) ? TypeMatch.WEAK : TypeMatch.NONE;
         }
+        TypeMatch fit = TypeMatch.fitAsIs(type.isMultiCell() ? returned : returned.freeze(), type);
+        return functions.isGeneric(call) ? fit.and(TypeMatch.WEAK) : fit;
     }
 
     private boolean fitsAnyhow(Term call, CqlType type) {
+        List<CqlType> possible = attempt(() -> functions.possibleTypes(call, type, this));
+        return possible == null
+                || possible.isEmpty()
+                || possible.stream()
+                        .anyMatch(other -> TypeMatch.fitAsIs(other, type) != TypeMatch.NONE);
+    }
+
+    /// Tries an overload. Returns null if it is invalid; a timeout or a disconnect still ends the request.
+    private <T> @Nullable T attempt(Supplier<T> trial) {
+        trials++;
         try {
-            List<CqlType> possible = functions.possibleTypes(call, type, this);
-            return possible.isEmpty()
-                    || possible.stream()
-                            .anyMatch(other -> TypeMatch.fitAsIs(other, type) != TypeMatch.NONE);
+            return trial.get();
         } catch (CqlException e) {
-            return true;
+            if (e.code() != ErrorCode.INVALID) {
+                throw e;
+            }
+            return null;
+        } finally {
+            trials--;
         }
     }
 
@@ -192,11 +217,11 @@ public class TermTypes implements ArgumentTypes {
         return TypeMatch.WEAK;
     }
 
-    private static TypeMatch fitOfLiteral(Term.Literal literal, CqlType type) {
+    private TypeMatch fitOfLiteral(Term.Literal literal, CqlType type) {
         if (!type.accepts(TermBinder.kind(literal.kind()))) {
             return TypeMatch.NONE;
         }
-        return type == preferred(literal) ? TypeMatch.EXACT : TypeMatch.WEAK;
+        return type == typeOf(literal) ? TypeMatch.EXACT : TypeMatch.WEAK;
     }
 
     private TypeMatch fitAll(List<Term> elements, CqlType type) {
@@ -233,12 +258,7 @@ public class TermTypes implements ArgumentTypes {
         if (resultTypes.containsKey(call)) {
             return resultTypes.get(call);
         }
-        CqlType type;
-        try {
-            type = functions.resolve(call, null, this).returnType();
-        } catch (CqlException e) {
-            type = null;
-        }
+        CqlType type = attempt(() -> functions.resolve(call, null, this).returnType());
         resultTypes.put(call, type);
         return type;
     }
@@ -246,7 +266,7 @@ public class TermTypes implements ArgumentTypes {
     @Override
     public @Nullable CqlType likelyType(Term term) {
         return switch (term) {
-            case Term.Literal literal -> preferred(literal);
+            case Term.Literal literal -> typeOf(literal);
             case Term.SetLiteral(List<Term> elements) -> {
                 CqlType element = common(elements);
                 yield element == null ? null : new SetType(element, true);
@@ -294,6 +314,12 @@ public class TermTypes implements ArgumentTypes {
             }
         }
         return null;
+    }
+
+    private NativeType typeOf(Term.Literal literal) {
+        return literal.text().length() < LONG_LITERAL_CHARS
+                ? preferred(literal)
+                : longLiterals.computeIfAbsent(literal, _ -> preferred(literal));
     }
 
     /// The type that a literal has if nothing asks for another: the smallest that holds it.

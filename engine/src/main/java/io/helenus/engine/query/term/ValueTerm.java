@@ -5,6 +5,7 @@ import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.query.value.Values;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.value.NormalForm;
+import io.helenus.engine.util.budget.Charge;
 import org.jspecify.annotations.Nullable;
 
 /// A value of a statement, ready to be evaluated. Immutable.
@@ -38,6 +39,8 @@ public abstract sealed class ValueTerm
 
     /// A bind marker; the value's bytes are checked against the type.
     public static final class Marker extends ValueTerm {
+        private static final int FREE_BYTES = 256;
+
         private final int index;
         private final ColumnSpec spec;
         private final boolean normalized;
@@ -60,6 +63,9 @@ public abstract sealed class ValueTerm
             int length = values.length(index);
             out.set(values.array(), values.offset(index), length);
             if (length >= 0 && length != plainWidth && plainWidth != CqlType.ANY_WIDTH) {
+                if (length > FREE_BYTES) {
+                    Charge.work(length); // one value can be evaluated for many markers and rows
+                }
                 Values.validate(spec.type(), values.array(), values.offset(index), length);
                 if (normalized) {
                     Values.normalize(spec.type(), evaluation, out);

@@ -2,9 +2,12 @@ package io.helenus.engine.query.value;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.BoundValues;
+import io.helenus.engine.types.CqlType;
+import io.helenus.engine.types.value.Comparands;
 import io.helenus.engine.udf.RequestCalls;
 import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,7 @@ public final class Evaluation {
     private final TimeUuids timeUuids;
     private final ByteWriter arena = Charge.writer(256, "computed values");
     private final Slice scratch = new Slice();
+    private final ByteWriter comparedKey = new ByteWriter(16);
     private BoundValues values = new BoundValues();
     private long timestampMicros;
     private long nowSeconds;
@@ -91,7 +95,7 @@ public final class Evaluation {
 
     /// What it holds on to: the last request's values, and the arena.
     public long bytes() {
-        return (long) values.bytes() + arena.array().length;
+        return (long) values.bytes() + arena.array().length + comparedKey.array().length;
     }
 
     /// Room for computed values, which are good until the next request. Its array changes when it
@@ -112,6 +116,11 @@ public final class Evaluation {
 
     public void release(long bytes) {
         Charge.refund(bytes);
+    }
+
+    /// Prepares values for comparisons, which are valid until the next request.
+    public Comparands comparands(CqlType type, List<byte[]> values) {
+        return new Comparands(type, values, comparedKey);
     }
 
     /// For a value that is used at once.

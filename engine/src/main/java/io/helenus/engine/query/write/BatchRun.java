@@ -61,6 +61,7 @@ final class BatchRun {
     private final long micros;
     private final long now;
     private long timestamp;
+    private @Nullable StoredValueReader stored;
     private byte @Nullable [] decided; // the partition, if there are conditions
     private @Nullable Snapshot snapshot; // if it is a transaction
 
@@ -156,10 +157,8 @@ final class BatchRun {
 
     /// @param partitions of the statement; null to evaluate its keys
     private void add(Statement.Write write, BoundValues values, @Nullable List<byte[]> partitions) {
-        worker.workspace.stored =
-                write.plan().readsFirst()
-                        ? new StoredValueReader(this::read, write.table(), now)
-                        : null;
+        write.plan().chargeRow();
+        worker.workspace.stored = write.plan().readsFirst() ? storedValues(write.table()) : null;
         if (batch.kind() == null) {
             WriteExecution.requireReplicas(write, request);
         } else {
@@ -180,6 +179,13 @@ final class BatchRun {
         } else {
             write.plan().execute(worker.workspace, timestamp, now, worker.times, target);
         }
+    }
+
+    private StoredValueReader storedValues(ReplicatedTable table) {
+        if (stored == null || !stored.table().isSame(table)) {
+            stored = new StoredValueReader(this::read, table, now);
+        }
+        return stored;
     }
 
     /// Whether a batch is too large is known when it is bound: nothing has been written then.

@@ -1,7 +1,7 @@
 package io.helenus.engine.util.budget;
 
 /// The target of a [Charge]: the account of the request that the current thread is executing.
-public sealed interface Account permits LoopAccount, RequestAccount {
+public sealed interface Account permits LoopAccount, MeasuringAccount, RequestAccount {
     /// Charges memory that is held until the request ends, and the work of filling it.
     ///
     /// @param what the memory is for, as a noun phrase for the error message

@@ -13,10 +13,14 @@ public final class Trace {
     private static final ThreadLocal<@Nullable Trace> CURRENT = new ThreadLocal<>();
     private static final String NAMELESS = "helenus-request"; // threads made without a name
 
+    /// A trace outlives its request and its account, so its size is bounded.
+    private static final int EVENTS_MAX = 2_000;
+
     private final LongSupplier nanoTime;
     private final long begunNanos;
     private List<TraceEvent> events = new ArrayList<>(); // guarded by this, as the next
     private @Nullable Consumer<TraceEvent> late;
+    private int count;
 
     /// @param nanoTime monotonic
     public Trace(LongSupplier nanoTime) {
@@ -77,6 +81,18 @@ public final class Trace {
     private void add(TraceEvent event) {
         Consumer<TraceEvent> taker;
         synchronized (this) {
+            if (count > EVENTS_MAX) {
+                return;
+            }
+            if (count++ == EVENTS_MAX) {
+                event =
+                        new TraceEvent(
+                                null,
+                                event.atNanos(),
+                                event.atNanos(),
+                                "Further events are omitted: the limit is " + EVENTS_MAX,
+                                event.thread());
+            }
             taker = late;
             if (taker == null) {
                 events.add(event);

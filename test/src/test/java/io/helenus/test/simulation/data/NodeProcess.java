@@ -321,6 +321,7 @@ public final class NodeProcess {
                 new TimeUuids(this::wallMicros, random),
                 this::wallMicros,
                 PREPARED_MAX,
+                Long.MAX_VALUE,
                 ReadLimits.defaults(),
                 BatchLimits.defaults(),
                 new Guardrails(GuardrailLimits.NONE, this::nanoTime),
