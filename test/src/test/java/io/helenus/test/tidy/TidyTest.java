@@ -34,13 +34,11 @@ import org.junit.jupiter.api.Test;
 
 /// How the sources of every module look.
 final class TidyTest {
-    private static final int FILE_LINES_MAX = 1_000;
+    private static final int FILE_LINES_MAX = 600;
+    private static final int EXPLAINED_FILE_LINES_MAX = 1_000;
     private static final int METHOD_LINES_MAX = 100;
     private static final int FOLDER_FILES_MAX = 40;
     private static final int PROSE_CHARS_MIN = 60;
-
-    /// May only shrink. Lines that a file had when it was exempted, by its path from the root.
-    private static final Map<String, Integer> LONG_FILES = Map.of();
 
     /// May only shrink. Methods over the limit, as `File.method`.
     private static final Set<String> LONG_METHODS = Set.of("TreeShapeTest.statements"); // a table
@@ -81,17 +79,18 @@ final class TidyTest {
         Map<String, Long> tooLong = new TreeMap<>();
         SOURCES.forEach((path, text) -> {
             long lines = text.lines().count();
-            if (lines > LONG_FILES.getOrDefault(path.toString(), FILE_LINES_MAX)) {
+            if (lines > (isOneJob(path) ? EXPLAINED_FILE_LINES_MAX : FILE_LINES_MAX)) {
                 tooLong.put(path.toString(), lines);
             }
         });
         assertThat(tooLong).isEmpty();
-        assertThat(
-                        LONG_FILES.keySet().stream()
-                                .filter(path -> lines(path) <= FILE_LINES_MAX)
-                                .toList())
-                .as("exemptions that are no longer needed")
-                .isEmpty();
+    }
+
+    /// Whether the package's documentation explains why a file is not split.
+    private static boolean isOneJob(Path file) {
+        String name = String.valueOf(file.getFileName()).replace(".java", "");
+        return SOURCES.getOrDefault(file.resolveSibling("package-info.java"), "")
+                .contains("`" + name + "` is one job");
     }
 
     @Test
@@ -105,10 +104,6 @@ final class TidyTest {
         assertThat(files).isNotEmpty();
         files.values().removeIf(count -> count <= FOLDER_FILES_MAX);
         assertThat(files).as("folders with more than %d source files", FOLDER_FILES_MAX).isEmpty();
-    }
-
-    private static long lines(String path) {
-        return SOURCES.getOrDefault(Path.of(path), "").lines().count();
     }
 
     @Test
