@@ -166,7 +166,7 @@ public final class ReplicaDiff {
     /// Where answers end or, if that is within a row, behind it: a deletion of a range is of whole rows.
     private static byte[] endOfRows(ReadRound.Result result, int section, byte[] end) {
         int rowBytes = result.rowBytesAt(section, end);
-        return rowBytes == 0 ? end : ReplicaReadMerger.afterRow(Arrays.copyOf(end, rowBytes));
+        return rowBytes == 0 ? end : PositionRange.row(Arrays.copyOf(end, rowBytes)).end();
     }
 
     private byte @Nullable [] nearer(byte @Nullable [] end, byte @Nullable [] other) {

@@ -1,34 +1,26 @@
 package io.helenus.engine.replication.read;
 
 import io.helenus.engine.cluster.placement.KeyspaceReplicas;
-import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.cluster.placement.ReplicaSet;
-import io.helenus.engine.cluster.placement.SpeculativeRetryDelay;
 import io.helenus.engine.coordinator.ConsistencyLevel;
-import io.helenus.engine.replication.replica.protocol.GracePeriod;
 import io.helenus.engine.replication.replica.protocol.KeyRange;
-import io.helenus.engine.replication.replica.protocol.ReadRequest;
 import io.helenus.engine.replication.replica.protocol.ReadResponse;
 import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.storage.index.format.IndexSearch;
-import io.helenus.engine.util.budget.Charge;
-import io.helenus.sstable.model.BlockNotCachedException;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.MergeCursor;
 import io.helenus.sstable.model.RowCursor;
 import io.helenus.sstable.model.RowKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Merges the responses of several replicas to one read command, and triggers read repair where they differ. It
+/// Merges the responses of several replicas to one read command, which [ReplicaReads] requests and repairs. It
 /// requests the data in rounds, ahead of the reader and several ranges at a time. The reader blocks on the request's
 /// virtual thread, unless it is an [AsyncRead].
 ///
@@ -36,42 +28,24 @@ import org.jspecify.annotations.Nullable;
 /// again. So a row whose tombstone is beyond the end of one response never appears live, and deleted rows never make a
 /// page short.
 public final class ReplicaReadMerger implements RowAccess {
-    private static final int ANSWER_BYTES_MIN = 256 << 10;
-    private static final int ANSWER_BYTES_MAX = 4 << 20;
-
-    /// The size of a response is known only when it has arrived, so the charge limits concurrency and refuses no read: the
-    /// least is taken before the first request, and the most fits any budget.
-    private static final int CHARGE_BYTES_MIN = 64 << 10;
-
-    private static final int CHARGE_BYTES_MAX = 4 << 20;
 
     /// A range that all have answered, up to a key.
     private record Fetched(ReadRound.Result result, int section) {}
 
     /// @param indexes of the ranges that each round asks for
-    private record Questions(List<ReadRound> rounds, List<List<Integer>> indexes) {}
+    private record Requests(List<ReadRound> rounds, List<List<Integer>> indexes) {}
 
-    private final ReplicaClient calls;
-    private final ResponseWaiter waiting;
     private final ReadCommand command;
+    private final ReplicaReads reads;
     private final KeyspaceReplicas keyspace;
-    private final ConsistencyLevel level;
-    private final GracePeriod grace;
-    private final long retryNanos;
     private final List<KeyRange> ranges; // in the order of reading
     private final List<ReplicaSet> sets; // by range
     private final Map<Integer, Fetched> fetched = new HashMap<>(); // by range
     private final RangeReadAhead scanned;
     private int ahead;
-    private boolean isCharged;
-    private long chargedBytes;
-    private int rowsMax;
-    private int bytesMax = ANSWER_BYTES_MIN;
     private final ByteWriter row = new ByteWriter(0);
     private @Nullable ReplicaIndexScan narrowed;
-    private @Nullable Questions early;
-    private @Nullable ReadProfile profile;
-    private @Nullable BitSet unneeded; // null once projected responses have differed
+    private @Nullable Requests early;
 
     /// @param waiting who reads
     public ReplicaReadMerger(
@@ -79,23 +53,14 @@ public final class ReplicaReadMerger implements RowAccess {
             ReadCommand command,
             ConsistencyLevel level,
             ResponseWaiter waiting) {
-        this.waiting = waiting;
-        this.calls = calls;
         this.command = command;
-        this.level = level;
         keyspace = command.table().replicas();
-        grace = new GracePeriod(calls.nowSeconds(), command.table().graceSeconds());
-        retryNanos =
-                command.kind() == ReadCommand.Kind.SCAN
-                        ? SpeculativeRetryDelay.NEVER
-                        : command.table().retryNanos(calls.timeouts().read().toNanos());
-        unneeded = command.unneeded();
-        rowsMax = command.rowsMax();
-        scanned = new RangeReadAhead(rowsMax);
+        reads = new ReplicaReads(calls, command, level, waiting);
+        scanned = new RangeReadAhead(command.rowsMax());
         switch (command.kind()) {
             case ROW -> {
                 byte[] key = command.key().toArray();
-                KeyRange range = new KeyRange(key, afterRow(key), false);
+                KeyRange range = new KeyRange(key, PositionRange.row(key).end(), false);
                 ranges = List.of(range);
                 sets = List.of(keyspace.of(range.token()));
                 ahead = 1;
@@ -118,26 +83,14 @@ public final class ReplicaReadMerger implements RowAccess {
 
     /// Records the work of the replicas in a profile, if there is one. Before anything is read.
     ReplicaReadMerger profiledBy(@Nullable ReadProfile into) {
-        profile = into;
-        if (into != null) {
-            into.onReplicatedRead();
-        }
+        reads.profileInto(into);
         return this;
     }
 
     /// Charges the responses to the calling thread's request, which may wait for memory. Call [#close] afterwards.
     ReplicaReadMerger charged() {
-        isCharged = true;
-        charge(CHARGE_BYTES_MIN);
+        reads.startCharging();
         return this;
-    }
-
-    private void charge(long bytes) {
-        long more = Math.min(bytes, CHARGE_BYTES_MAX) - chargedBytes;
-        if (more > 0) {
-            Charge.memory(more, "the responses of replicas");
-            chargedBytes += more;
-        }
     }
 
     /// The size of the responses that [#askForAll] has received so far, which are usually this node's own.
@@ -147,13 +100,6 @@ public final class ReplicaReadMerger implements RowAccess {
             bytes += early.rounds().get(i).responseBytes();
         }
         return bytes;
-    }
-
-    /// Where the keys begin that are behind a row and its elements.
-    static byte[] afterRow(byte[] key) {
-        byte[] end = key.clone();
-        end[end.length - 1]++;
-        return end;
     }
 
     /// Cuts a range of the whole table where other nodes have the keys.
@@ -180,13 +126,13 @@ public final class ReplicaReadMerger implements RowAccess {
         Fetched known = fetched.get(index);
         if (known == null && early != null) {
             // The early requests began at range 0, and their responses may end before this range.
-            Questions asked = early;
+            Requests asked = early;
             early = null;
             take(asked);
             known = fetched.get(index);
         }
         if (known == null) {
-            requireTime();
+            reads.requireTime();
             take(ask(index));
             known = fetched.get(index);
         }
@@ -215,7 +161,7 @@ public final class ReplicaReadMerger implements RowAccess {
     ///
     /// @return null if it is too much for that
     public @Nullable ReadRound unasked() {
-        return isOneQuestion() ? round(sets.getFirst(), ranges) : null;
+        return isOneQuestion() ? reads.round(sets.getFirst(), ranges) : null;
     }
 
     /// Has [#unasked], which was answered.
@@ -224,12 +170,12 @@ public final class ReplicaReadMerger implements RowAccess {
         for (int i = 0; i < ranges.size(); i++) {
             all.add(i);
         }
-        early = new Questions(List.of(answered), List.of(all));
+        early = new Requests(List.of(answered), List.of(all));
     }
 
     /// After [#askForAll].
     boolean areAnswered() {
-        Questions asked = early;
+        Requests asked = early;
         if (asked != null) {
             for (ReadRound round : asked.rounds()) {
                 if (!round.isOver()) {
@@ -240,7 +186,7 @@ public final class ReplicaReadMerger implements RowAccess {
         return true;
     }
 
-    private void take(Questions asked) {
+    private void take(Requests asked) {
         int round = 0;
         for (List<Integer> indexes : asked.indexes()) {
             take(asked.rounds().get(round++), indexes);
@@ -248,7 +194,7 @@ public final class ReplicaReadMerger implements RowAccess {
     }
 
     /// Requests a range and some of those after it.
-    private Questions ask(int first) {
+    private Requests ask(int first) {
         if (first > 0 && command.kind() == ReadCommand.Kind.SCAN) {
             ahead = scanned.next(first);
         }
@@ -261,15 +207,8 @@ public final class ReplicaReadMerger implements RowAccess {
             }
         }
         List<ReadRound> rounds = new ArrayList<>();
-        bySet.forEach((set, indexes) -> rounds.add(begin(set, ranges(indexes))));
-        return new Questions(rounds, List.copyOf(bySet.values()));
-    }
-
-    /// Whoever cannot wait asks nothing more.
-    private void requireTime() {
-        if (!waiting.mayTakeTime()) {
-            throw BlockNotCachedException.INSTANCE;
-        }
+        bySet.forEach((set, indexes) -> rounds.add(reads.begin(set, ranges(indexes))));
+        return new Requests(rounds, List.copyOf(bySet.values()));
     }
 
     private List<KeyRange> ranges(List<Integer> indexes) {
@@ -280,41 +219,9 @@ public final class ReplicaReadMerger implements RowAccess {
         return some;
     }
 
-    private ReadRound begin(ReplicaSet replicas, List<KeyRange> asked) {
-        ReadRound round = round(replicas, asked);
-        round.begin();
-        return round;
-    }
-
-    private ReadRound round(ReplicaSet replicas, List<KeyRange> asked) {
-        return round(replicas, asked, grace);
-    }
-
-    private ReadRound round(ReplicaSet replicas, List<KeyRange> asked, GracePeriod omitted) {
-        int bytes = Math.min(bytesMax, calls.repairBytesMax());
-        ReadRequest question =
-                new ReadRequest(command.table().id(), rowsMax, bytes, omitted, asked);
-        return round(replicas, mayProject(replicas) ? question.omitting(unneeded) : question);
-    }
-
-    /// The whole response of an older replica would differ from the projected ones, and cost a second round.
-    private boolean mayProject(ReplicaSet replicas) {
-        boolean may = unneeded != null;
-        for (int i = 0; may && i < replicas.size(); i++) {
-            ReplicaNode node = replicas.get(i);
-            may = !node.isUp() || calls.canProject(node);
-        }
-        return may;
-    }
-
-    private ReadRound round(ReplicaSet replicas, ReadRequest request) {
-        return new ReadRound(calls, keyspace, replicas, request, level, retryNanos, waiting)
-                .profiledBy(profile);
-    }
-
     /// Notes the ranges of which every replica has said something.
     private void take(ReadRound round, List<Integer> indexes) {
-        ReadRound.Result result = await(round);
+        ReadRound.Result result = reads.await(round);
         int sections = indexes.size();
         for (ReadResponse answer : result.answers()) {
             sections = Math.min(sections, answer.sections());
@@ -323,46 +230,6 @@ public final class ReplicaReadMerger implements RowAccess {
         for (int i = 0; i < sections; i++) {
             fetched.put(indexes.get(i), new Fetched(result, i));
         }
-    }
-
-    private ReadRound.Result await(ReadRound round) {
-        waiting.await(round::isOver);
-        if (profile != null) {
-            profile.countResponses();
-        }
-        ReadRound.Result result = round.result();
-        if (isCharged) {
-            charge(2 * round.responseBytes()); // with the copy of the current row
-        }
-        boolean mayLackTombstones =
-                command.table().purgesAfterRepair() && !result.question().grace().isEndless();
-        boolean hasOmissions = round.hasOmissions();
-        boolean compares = hasOmissions || mayLackTombstones || command.table().repairsReads();
-        if (result.answers().size() == 1 || !compares) {
-            return result;
-        }
-        List<ReplicaDiff.Missing> missing =
-                new ReplicaDiff(command.table().incarnation()).compare(result);
-        if (missing.isEmpty()) {
-            return result;
-        }
-        requireTime();
-        if (hasOmissions || mayLackTombstones) {
-            // Read repair needs the omitted values, and an omitted element may keep a row alive.
-            // The row that one replica seems to miss may be deleted there by an omitted tombstone.
-            unneeded = null;
-            GracePeriod tombstones =
-                    mayLackTombstones ? GracePeriod.ENDLESS : result.question().grace();
-            ReadRound again = round(round.replicas(), result.question().ranges(), tombstones);
-            again.begin();
-            return await(again);
-        }
-        if (profile != null) {
-            profile.onReadRepair();
-        }
-        new BlockingReadRepair(calls, command.table(), level, waiting)
-                .repair(missing, round.replicas(), result.from());
-        return result;
     }
 
     @Override
@@ -422,13 +289,7 @@ public final class ReplicaReadMerger implements RowAccess {
         }
         ReplicaIndexScan places =
                 new ReplicaIndexScan(
-                        new NarrowedRounds(),
-                        searches,
-                        command.table().hasStatic(),
-                        ranges,
-                        sets,
-                        scanned,
-                        ahead);
+                        reads, searches, command.table().hasStatic(), ranges, sets, scanned, ahead);
         narrowed = places;
         return places;
     }
@@ -448,31 +309,9 @@ public final class ReplicaReadMerger implements RowAccess {
         return last != null && last.hasFarther();
     }
 
-    private final class NarrowedRounds implements ReplicaIndexScan.Rounds {
-        @Override
-        public Supplier<ReadRound.Result> places(
-                ReplicaSet replicas, List<KeyRange> searched, int placesMax) {
-            ReadRequest question =
-                    new ReadRequest(command.table().id(), placesMax, bytesMax, grace, searched);
-            ReadRound round = round(replicas, question);
-            round.begin();
-            return () -> {
-                waiting.await(round::isOver);
-                return round.result();
-            };
-        }
-
-        @Override
-        public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked) {
-            ReadRound round = ReplicaReadMerger.this.begin(replicas, asked);
-            return () -> await(round);
-        }
-    }
-
     @Override
     public void close() {
-        Charge.refund(chargedBytes);
-        chargedBytes = 0;
+        reads.refund();
     }
 
     /// Over one range, or, in a scan, over one after the other.
@@ -499,7 +338,7 @@ public final class ReplicaReadMerger implements RowAccess {
             index = ranges.size();
             this.range = range;
             this.replicas = replicas;
-            current = merge(await(ReplicaReadMerger.this.begin(replicas, List.of(range))), 0);
+            current = merge(reads.await(reads.begin(replicas, List.of(range))), 0);
         }
 
         private RowCursor merge(ReadRound.Result result, int section) {
@@ -562,17 +401,16 @@ public final class ReplicaReadMerger implements RowAccess {
 
         /// Asks for what comes behind a key, or behind what is skipped.
         private void goOn(byte[] end) {
-            requireTime();
+            reads.requireTime();
             boolean isSkipped = isSkipping && isBefore(end, 0, end.length, wanted.toArray());
             range = isSkipped ? range.rest(wanted.toArray(), 0) : range.rest(end, restRowBytes);
-            bytesMax = Math.min(ANSWER_BYTES_MAX, 2 * bytesMax);
-            rowsMax = rowsMax > Integer.MAX_VALUE / 4 ? rowsMax : 4 * rowsMax;
+            reads.enlarge();
             if (range.isEmpty()) {
                 restAt = null;
                 current = new MergeCursor().open(new RowCursor[0], 0, range.reversed);
                 return;
             }
-            current = merge(await(ReplicaReadMerger.this.begin(replicas, List.of(range))), 0);
+            current = merge(reads.await(reads.begin(replicas, List.of(range))), 0);
             skipInCurrent();
         }
 

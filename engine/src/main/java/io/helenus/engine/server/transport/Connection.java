@@ -3,6 +3,10 @@ package io.helenus.engine.server.transport;
 import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.ClientState;
+import io.helenus.engine.server.transport.protocol.BodyCompression;
+import io.helenus.engine.server.transport.protocol.ErrorEncoder;
+import io.helenus.engine.server.transport.protocol.FramingException;
+import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.engine.util.tls.TlsSessions;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
@@ -14,11 +18,8 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.DuplexChannel;
 import java.io.IOException;
 import java.net.SocketAddress;
-import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One client: what of it is unanswered, and whether it is being read from. Belongs to
-/// its loop; others may call [#isOpen], [#takesResults], [#results], [#onItsWay] and [#info].
+/// One client connection: counts its requests in flight, and applies backpressure. Confined to its
+/// event loop; other threads may call [#isOpen], [#takesResults], [#results], [#onItsWay] and [#info].
 ///
 /// Reading stops for any of the reasons below and goes on when all are gone. Bytes that were read
 /// meanwhile wait in the [Inbound].
@@ -58,7 +59,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(Connection.class);
     private static final long LINGER_MILLIS = 1000;
-    private static final int PARKED_AT_A_TIME = 8;
 
     private final LoopState loop;
     private final ServerContext shared;
@@ -69,7 +69,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     private @Nullable Outbound outbound;
     private @Nullable ClientState state;
 
-    private final Set<ServerEvent.Type> registered = EnumSet.noneOf(ServerEvent.Type.class);
+    final EventSubscription events;
 
     private int pauses;
     private long turnWork;
@@ -82,16 +82,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     /// Bytes of results that other threads made and the loop has not seen yet.
     private final AtomicLong undelivered = new AtomicLong();
 
-    private final List<DeferredRequest> parked = new ArrayList<>(0);
-
-    /// Requests whose turn came while the client was not reading.
-    private final List<QueuedRequest> held = new ArrayList<>(0);
+    final BlockedRequests blocked;
 
     private volatile boolean shedsLoad;
-    private final StallDetector answersTaken;
-    private final StallDetector firstMessage;
-    private final StallDetector loginEnds;
-    private final StallDetector requestsMade;
+    private final ConnectionTimeouts timeouts;
     private boolean unflushed;
     private boolean closing;
     private boolean admitted;
@@ -102,53 +96,21 @@ final class Connection extends ChannelInboundHandlerAdapter {
         results = new ResultShare(shared.results);
         inbound = new Inbound(this, loop);
         handshake = new Handshake(this, loop);
-        long stalled = shared.options.stalledMillisMax();
-        answersTaken =
-                new StallDetector(
-                        loop.eventLoop,
-                        stalled,
-                        () -> outbound().takenBytes(),
-                        () -> !closing && (pauses & UNWRITABLE) != 0,
-                        () -> cutOff("it does not read its responses"));
-        firstMessage =
-                new StallDetector(
-                        loop.eventLoop,
-                        stalled,
-                        requests::getPlain,
-                        () -> !closing && requests.getPlain() == 0,
-                        () -> cutOff("it says nothing"));
-        loginEnds =
-                new StallDetector(
-                        loop.eventLoop,
-                        stalled,
-                        () -> 0,
-                        () -> !closing && login().isAwaited(),
-                        () ->
-                                cutOff(
-                                        "it has not logged in within native_transport_stalled_timeout"));
-        requestsMade =
-                new StallDetector(
-                        loop.eventLoop,
-                        shared.options.idleMillisMax(),
-                        requests::getPlain,
-                        () -> !closing,
-                        this::cutOffIfIdle);
+        timeouts = new ConnectionTimeouts(this, loop);
+        blocked = new BlockedRequests(this, loop);
+        events = new EventSubscription(this, loop);
     }
 
-    /// Who waits for an answer is not idle.
-    private void cutOffIfIdle() {
-        if (inFlight == 0) {
-            cutOff("it is idle");
-        } else {
-            requestsMade.start();
-        }
-    }
-
-    private void cutOff(String why) {
+    void cutOff(String why) {
         LOG.info("Closing {}: {}", this, why);
         closing = true;
         outbound().flush(); // an answer may have been written just now
         var _ = channel().close();
+    }
+
+    void abort() {
+        closing = true;
+        close();
     }
 
     // Netty calls these, on the loop.
@@ -170,14 +132,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
             shared.connectionCount.decrementAndGet();
             shared.refusedConnections.incrementAndGet();
             LOG.warn("Refused {}: there are {} connections already", this, limit);
-            closing = true;
-            var _ = context.close();
+            abort();
             return;
         }
         admitted = true;
         shared.connections.add(this);
-        (login().isAwaited() ? loginEnds : firstMessage).start();
-        requestsMade.start();
+        timeouts.onConnected();
     }
 
     @Override
@@ -205,21 +165,18 @@ final class Connection extends ChannelInboundHandlerAdapter {
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (context.channel().isWritable()) {
-            submitParked();
+            blocked.submitParked();
             resume(UNWRITABLE);
         } else {
             pause(UNWRITABLE);
-            answersTaken.start();
+            timeouts.onUnwritable();
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         closing = true;
-        answersTaken.stop();
-        firstMessage.stop();
-        loginEnds.stop();
-        requestsMade.stop();
+        timeouts.stop();
         if (admitted) {
             admitted = false;
             shared.connectionCount.decrementAndGet();
@@ -229,10 +186,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         loop.subscribers.remove(this);
         inbound.release();
         outbound().release();
-        parked.forEach(DeferredRequest::drop);
-        parked.clear();
-        held.forEach(QueuedRequest::drop);
-        held.clear();
+        blocked.drop();
     }
 
     @Override
@@ -242,8 +196,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         } else {
             LOG.error("Closing {}", this, cause);
         }
-        closing = true;
-        var _ = context.close();
+        abort();
     }
 
     // Inbound calls these.
@@ -376,44 +329,20 @@ final class Connection extends ChannelInboundHandlerAdapter {
         }
     }
 
+    long requests() {
+        return requests.getPlain();
+    }
+
+    boolean hasRequestsInFlight() {
+        return inFlight > 0;
+    }
+
+    boolean isUnwritable() {
+        return (pauses & UNWRITABLE) != 0;
+    }
+
     void countRequest() {
         requests.setRelease(requests.getPlain() + 1);
-    }
-
-    void register(List<ServerEvent.Type> types) {
-        registered.addAll(types);
-        if (!registered.isEmpty()) {
-            loop.subscribers.add(this);
-        }
-    }
-
-    void sendEvent(ServerEvent event, ByteWriter scratch) {
-        if (!registered.contains(event.type()) || closing || !login().hasAccess()) {
-            return;
-        }
-        if (isDeaf(channel(), shared.options.outboundBytesMax())) {
-            LOG.warn("Closing {}: it does not read its events", this);
-            closing = true;
-            var _ = channel().close();
-            return;
-        }
-        EventEncoder.write(scratch.clear(), version(), event);
-        outbound()
-                .send(
-                        version(),
-                        0,
-                        Protocol.EVENT_STREAM,
-                        Protocol.EVENT,
-                        loop.noPrefix,
-                        scratch.array(),
-                        scratch.length());
-        loop.flushSoon(this);
-    }
-
-    /// Whether a client leaves so many bytes unread. One that has left does not: a closed channel says that
-    /// it has no end of them.
-    static boolean isDeaf(Channel channel, long unreadMax) {
-        return channel.isActive() && channel.bytesBeforeWritable() > unreadMax;
     }
 
     void started(DeferredRequest ticket) {
@@ -455,39 +384,6 @@ final class Connection extends ChannelInboundHandlerAdapter {
                 || shared.requests.isExceeded();
     }
 
-    /// The client was found not to read before this request ran: it runs when the client does.
-    void park(DeferredRequest ticket) {
-        if (!isOpen()) {
-            ticket.drop();
-        } else if (takesResults()) {
-            loop.submit(ticket);
-        } else {
-            parked.add(ticket);
-        }
-    }
-
-    /// Queues a request again when the client reads its responses.
-    void hold(QueuedRequest request) {
-        held.add(request);
-    }
-
-    /// Runs some of those that wait for the client, if it takes results now. Called whenever that may have
-    /// come true: the channel is writable again, or a result on its way has arrived. Each that is run ends
-    /// in such a call, so the rest have their turn; and all at once would mostly be parked again.
-    void submitParked() {
-        if (!held.isEmpty() && takesResults()) {
-            held.forEach(QueuedRequest::enqueue);
-            held.clear();
-        }
-        if (parked.isEmpty() || !takesResults()) {
-            return;
-        }
-        List<DeferredRequest> first = parked.subList(0, Math.min(parked.size(), PARKED_AT_A_TIME));
-        List<DeferredRequest> again = List.copyOf(first);
-        first.clear();
-        again.forEach(loop::submit);
-    }
-
     // Large requests wait for room.
 
     void awaitRoom(long length) {
@@ -516,12 +412,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
 
     /// While others wait for the room that its request takes.
-    void cutOffIfAwaited(StallDetector patience) {
+    void cutOffIfAwaited(StallDetector detector) {
         if (shared.requests.isAwaited()) {
             cutOff(
                     "it does not send the rest of its request, and other clients are waiting for request memory");
         } else {
-            patience.start();
+            detector.start();
         }
     }
 

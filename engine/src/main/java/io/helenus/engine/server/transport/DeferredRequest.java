@@ -213,7 +213,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         if (!client.takesResults()) { // results would pile up: wait until the client reads
             giveBackTaken();
             leaveSharedRead(null);
-            post(() -> client.park(this));
+            post(() -> client.blocked.park(this));
             return;
         }
         ResultMemory results = loop.shared.results;
@@ -548,7 +548,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
     private void send() {
         Connection client = connection();
         if (abandoned) {
-            client.submitParked();
+            client.blocked.submitParked();
             return;
         }
         client.finished(this);
@@ -571,7 +571,7 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
                         bodyLength);
             }
             loop.flushSoon(client);
-            client.submitParked();
+            client.blocked.submitParked();
         }
         loop.retryWaiting();
     }

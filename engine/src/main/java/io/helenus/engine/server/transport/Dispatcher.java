@@ -15,6 +15,12 @@ import io.helenus.engine.query.RequestHandler.Prepared;
 import io.helenus.engine.query.RequestHandler.Submission;
 import io.helenus.engine.query.RequestHandler.TextQuery;
 import io.helenus.engine.replication.read.AsyncRead;
+import io.helenus.engine.server.transport.protocol.BodyCompression;
+import io.helenus.engine.server.transport.protocol.BodyReader;
+import io.helenus.engine.server.transport.protocol.ErrorEncoder;
+import io.helenus.engine.server.transport.protocol.Notations;
+import io.helenus.engine.server.transport.protocol.Protocol;
+import io.helenus.engine.server.transport.protocol.RequestDecoder;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -218,7 +224,7 @@ final class Dispatcher {
             case Protocol.STARTUP ->
                     client.handshake().startup(request.protocolVersion, stream, in.readStringMap());
             case Protocol.REGISTER -> {
-                client.register(readEventTypes());
+                client.events.register(readEventTypes());
                 send(client, request.protocolVersion, stream, Protocol.READY, loop.bodyWriter());
             }
             case Protocol.AUTH_RESPONSE ->

@@ -1,5 +1,7 @@
 package io.helenus.engine.server.transport;
 
+import io.helenus.engine.server.transport.protocol.Notations;
+import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.sstable.model.ByteWriter;
 
 /// Writes the body of an EVENT.

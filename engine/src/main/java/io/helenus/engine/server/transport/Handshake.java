@@ -1,6 +1,8 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.server.transport.protocol.BodyCompression;
+import io.helenus.engine.server.transport.protocol.Protocol;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;

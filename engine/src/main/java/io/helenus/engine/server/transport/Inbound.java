@@ -1,6 +1,10 @@
 package io.helenus.engine.server.transport;
 
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.server.transport.protocol.FramingException;
+import io.helenus.engine.server.transport.protocol.Lz4;
+import io.helenus.engine.server.transport.protocol.Protocol;
+import io.helenus.engine.server.transport.protocol.Segments;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;

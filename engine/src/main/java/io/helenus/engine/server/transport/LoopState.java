@@ -4,6 +4,7 @@ import io.helenus.engine.error.Callbacks;
 import io.helenus.engine.query.BoundValues;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.SharedReads;
+import io.helenus.engine.server.transport.protocol.BodyReader;
 import io.helenus.engine.util.budget.LoopAccount;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.channel.EventLoop;
@@ -269,7 +270,7 @@ final class LoopState {
             // A body writer of its own: a request on this loop may be filling the shared one.
             ByteWriter out = new ByteWriter(128);
             for (Connection connection : List.copyOf(subscribers)) {
-                connection.sendEvent(event, out);
+                connection.events.send(event, out);
             }
             event = events.poll();
         }

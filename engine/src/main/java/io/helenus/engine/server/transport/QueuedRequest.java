@@ -2,6 +2,7 @@ package io.helenus.engine.server.transport;
 
 import io.helenus.engine.cluster.fairness.ScheduledLevel;
 import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.server.transport.protocol.Protocol;
 
 /// A request that waits for its service level's turn, as a copy of its envelope. It counts as in flight, so the
 /// connection's limits bound the queue. Confined to the connection's loop.
@@ -39,7 +40,7 @@ final class QueuedRequest implements Runnable {
         } else if (client.takesResults()) {
             execute();
         } else {
-            client.hold(this);
+            client.blocked.hold(this);
         }
     }
 

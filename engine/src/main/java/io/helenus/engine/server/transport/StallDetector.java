@@ -5,31 +5,28 @@ import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Detects a stall: samples a progress counter periodically, and calls back if it has not grown in a period in which
 /// progress was expected. Confined to one event loop.
 final class StallDetector {
-    /// What should grow.
-    interface Progress {
-        long figure();
-    }
 
     private final EventLoop loop;
     private final long millis;
-    private final Progress progress;
+    private final LongSupplier progress;
     private final BooleanSupplier expected;
     private final Runnable over;
     private @Nullable Future<?> next;
     private long before;
 
-    /// @param millis 0 for endless patience
+    /// @param millis 0 for no limit
     /// @param expected whether progress is; if not, watching ends, until it is started again
     /// @param over what happens then
     StallDetector(
             EventLoop loop,
             long millis,
-            Progress progress,
+            LongSupplier progress,
             BooleanSupplier expected,
             Runnable over) {
         this.loop = loop;
@@ -47,7 +44,7 @@ final class StallDetector {
     }
 
     private void lookLater() {
-        before = progress.figure();
+        before = progress.getAsLong();
         next = loop.schedule(Callbacks.logged(this::look), millis, TimeUnit.MILLISECONDS);
     }
 
@@ -56,7 +53,7 @@ final class StallDetector {
         if (!expected.getAsBoolean()) {
             return;
         }
-        if (progress.figure() <= before) {
+        if (progress.getAsLong() <= before) {
             over.run();
         } else {
             lookLater();

@@ -21,8 +21,8 @@
 /// |  5 |     4 | length  | of the body                                                        |
 /// |  9 |     n | body    | `[tracing id]` `[warnings]` `[custom payload]` message             |
 ///
-/// With v3 and v4 bodies may be compressed ([io.helenus.engine.server.transport.BodyCompression]). With v5 everything
-/// after STARTUP and its response is sent in segments ([io.helenus.engine.server.transport.Segments]) that are checksummed
+/// With v3 and v4 bodies may be compressed ([io.helenus.engine.server.transport.protocol.BodyCompression]). With v5 everything
+/// after STARTUP and its response is sent in segments ([io.helenus.engine.server.transport.protocol.Segments]) that are checksummed
 /// and, as a whole, compressed.
 ///
 /// ## Logins

@@ -16,6 +16,8 @@ import com.datastax.oss.protocol.internal.response.error.WriteFailure;
 import com.datastax.oss.protocol.internal.response.error.WriteTimeout;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.server.transport.protocol.ErrorEncoder;
+import io.helenus.engine.server.transport.protocol.Protocol;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

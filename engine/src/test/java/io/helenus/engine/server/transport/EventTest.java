@@ -168,11 +168,11 @@ class EventTest {
     void aClientThatHasLeftIsNotDeaf() {
         EmbeddedChannel channel = new EmbeddedChannel();
         channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(1, 2));
-        assertThat(Connection.isDeaf(channel, 100)).isFalse();
+        assertThat(EventSubscription.isDeaf(channel, 100)).isFalse();
         var _ = channel.write(Unpooled.wrappedBuffer(new byte[1000]));
-        assertThat(Connection.isDeaf(channel, 100)).isTrue();
+        assertThat(EventSubscription.isDeaf(channel, 100)).isTrue();
         var _ = channel.close();
-        assertThat(Connection.isDeaf(channel, 100)).isFalse();
+        assertThat(EventSubscription.isDeaf(channel, 100)).isFalse();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.helenus.engine.server.transport;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.Request;
 import io.helenus.engine.query.RequestHandler;
+import io.helenus.engine.server.transport.protocol.Notations;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;

@@ -9,6 +9,8 @@ import com.datastax.oss.protocol.internal.response.Error;
 import com.datastax.oss.protocol.internal.response.Supported;
 import com.datastax.oss.protocol.internal.response.result.Void;
 import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.server.transport.protocol.Protocol;
+import io.helenus.engine.server.transport.protocol.Segments;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -35,7 +35,7 @@ final class RepairSimulationTest {
                 ScenarioBug.of(
                         8,
                         "a read does not ask for old tombstones",
-                        "replication/read/ReplicaReadMerger.java",
+                        "replication/read/ReplicaReads.java",
                         "!result.question().grace().isEndless()",
                         "false"),
                 ScenarioBug.of(

@@ -1,4 +1,4 @@
-package io.helenus.engine.server.transport;
+package io.helenus.engine.server.transport.protocol;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.sstable.model.ByteWriter;
@@ -11,19 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the protocol's notations from a slice of a byte array. Every length that a client declares is checked against
 /// the slice's bounds. Each event loop reuses one for all messages.
-final class BodyReader {
+public final class BodyReader {
     private byte[] array = new byte[0];
     private int position;
     private int limit;
 
-    BodyReader wrap(byte[] array, int offset, int length) {
+    public BodyReader wrap(byte[] array, int offset, int length) {
         this.array = array;
         position = offset;
         limit = offset + length;
         return this;
     }
 
-    byte[] array() {
+    public byte[] array() {
         return array;
     }
 
@@ -35,12 +35,12 @@ final class BodyReader {
         return limit - position;
     }
 
-    int readByte() {
+    public int readByte() {
         need(1, "a byte");
         return array[position++] & 0xff;
     }
 
-    int readShort() {
+    public int readShort() {
         need(Short.BYTES, "a short");
         int value = ByteWriter.getUnsignedShort(array, position);
         position += Short.BYTES;
@@ -62,14 +62,14 @@ final class BodyReader {
     }
 
     /// Passes over `length` bytes and returns where they begin.
-    int skip(int length, String what) {
+    public int skip(int length, String what) {
         need(length, what);
         int at = position;
         position += length;
         return at;
     }
 
-    String readString() {
+    public String readString() {
         if (remaining() >= Short.BYTES) {
             int length = readShort();
             if (length <= remaining()) {
@@ -80,7 +80,7 @@ final class BodyReader {
                 "Not enough bytes to read an UTF8 serialized string preceded by its 2 bytes length");
     }
 
-    String readLongString() {
+    public String readLongString() {
         if (remaining() >= Integer.BYTES) {
             int length = readInt();
             if (length >= 0 && length <= remaining()) {
@@ -92,7 +92,7 @@ final class BodyReader {
     }
 
     /// `[bytes]`: null for a negative length.
-    byte @Nullable [] readBytes() {
+    public byte @Nullable [] readBytes() {
         int length = readInt();
         if (length < 0) {
             return null;
@@ -100,7 +100,7 @@ final class BodyReader {
         return copy(length);
     }
 
-    Map<String, String> readStringMap() {
+    public Map<String, String> readStringMap() {
         int count = readShort();
         Map<String, String> map = new HashMap<>();
         for (int i = 0; i < count; i++) {
@@ -111,7 +111,7 @@ final class BodyReader {
     }
 
     /// `[bytes map]`; an entry whose value is null is left out.
-    Map<String, byte[]> readBytesMap() {
+    public Map<String, byte[]> readBytesMap() {
         int count = readShort();
         Map<String, byte[]> map = new HashMap<>();
         for (int i = 0; i < count; i++) {

@@ -1,4 +1,4 @@
-package io.helenus.engine.server.transport;
+package io.helenus.engine.server.transport.protocol;
 
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32;
@@ -14,11 +14,11 @@ import java.util.zip.CRC32;
 /// | 24 | 24 | CRC-24 of the bytes above |
 ///
 /// then the payload and its CRC-32, little-endian, seeded with four fixed bytes.
-final class Segments {
-    static final int PAYLOAD_BYTES_MAX = (128 << 10) - 1;
+public final class Segments {
+    public static final int PAYLOAD_BYTES_MAX = (128 << 10) - 1;
     static final int PLAIN_HEADER_BYTES = 6;
-    static final int LZ4_HEADER_BYTES = 8;
-    static final int TRAILER_BYTES = 4;
+    public static final int LZ4_HEADER_BYTES = 8;
+    public static final int TRAILER_BYTES = 4;
 
     private static final int LENGTH_BITS = 17;
     private static final int PLAIN_BYTES = 3;
@@ -31,25 +31,25 @@ final class Segments {
 
     private Segments() {}
 
-    static int headerBytes(boolean lz4) {
+    public static int headerBytes(boolean lz4) {
         return lz4 ? LZ4_HEADER_BYTES : PLAIN_HEADER_BYTES;
     }
 
-    static int payloadBytes(long header) {
+    public static int payloadBytes(long header) {
         return (int) header & PAYLOAD_BYTES_MAX;
     }
 
     /// LZ4 only.
-    static int plainBytes(long header) {
+    public static int plainBytes(long header) {
         return (int) (header >>> LENGTH_BITS) & PAYLOAD_BYTES_MAX;
     }
 
-    static boolean selfContained(long header, boolean lz4) {
+    public static boolean selfContained(long header, boolean lz4) {
         return (header >>> (lz4 ? 2 * LENGTH_BITS : LENGTH_BITS) & 1) != 0;
     }
 
     /// The header at `at`, or -1 if its checksum is wrong (a header has 40 bits at most).
-    static long readHeader(byte[] array, int at, boolean lz4) {
+    public static long readHeader(byte[] array, int at, boolean lz4) {
         int bytes = lz4 ? LZ4_BYTES : PLAIN_BYTES;
         long header = 0;
         for (int i = 0; i < bytes; i++) {
@@ -63,7 +63,8 @@ final class Segments {
     }
 
     /// Header and checksum as one little-endian number of [#headerBytes].
-    static long header(int payloadBytes, int plainBytes, boolean selfContained, boolean lz4) {
+    public static long header(
+            int payloadBytes, int plainBytes, boolean selfContained, boolean lz4) {
         int bytes = lz4 ? LZ4_BYTES : PLAIN_BYTES;
         int flagAt = lz4 ? 2 * LENGTH_BITS : LENGTH_BITS;
         long header = payloadBytes;
@@ -74,21 +75,21 @@ final class Segments {
         return header | (long) crc24(header, bytes) << (8 * bytes);
     }
 
-    static int crc32(CRC32 crc, byte[] array, int offset, int length) {
+    public static int crc32(CRC32 crc, byte[] array, int offset, int length) {
         crc.reset();
         crc.update(CRC32_SEED, 0, CRC32_SEED.length);
         crc.update(array, offset, length);
         return (int) crc.getValue();
     }
 
-    static int crc32(CRC32 crc, ByteBuffer payload) {
+    public static int crc32(CRC32 crc, ByteBuffer payload) {
         crc.reset();
         crc.update(CRC32_SEED, 0, CRC32_SEED.length);
         crc.update(payload);
         return (int) crc.getValue();
     }
 
-    static int readLittleEndian(byte[] array, int at) {
+    public static int readLittleEndian(byte[] array, int at) {
         return (array[at] & 0xff)
                 | (array[at + 1] & 0xff) << 8
                 | (array[at + 2] & 0xff) << 16

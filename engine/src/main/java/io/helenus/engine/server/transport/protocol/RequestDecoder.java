@@ -1,4 +1,4 @@
-package io.helenus.engine.server.transport;
+package io.helenus.engine.server.transport.protocol;
 
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
@@ -18,7 +18,7 @@ import io.helenus.engine.query.Request;
 /// | 40 | x | x | nothing: values are named |
 /// | 80 | | x | `[string]` keyspace |
 /// | 100 | | x | int now in seconds |
-final class RequestDecoder {
+public final class RequestDecoder {
     private static final int VALUES = 0x01;
     private static final int SKIP_METADATA = 0x02;
     private static final int PAGE_SIZE = 0x04;
@@ -35,7 +35,7 @@ final class RequestDecoder {
     private RequestDecoder() {}
 
     /// Of QUERY and EXECUTE.
-    static void readOptions(BodyReader in, Request request) {
+    public static void readOptions(BodyReader in, Request request) {
         readConsistency(in, request);
         int flags = readFlags(in, request.protocolVersion);
         if ((flags & VALUES) != 0) {
@@ -51,7 +51,7 @@ final class RequestDecoder {
     /// Of the options of an EXECUTE, only its values.
     ///
     /// @return false if it has none, or named ones
-    static boolean readPositionalValues(BodyReader in, BoundValues values, int version) {
+    public static boolean readPositionalValues(BodyReader in, BoundValues values, int version) {
         int _ = in.readShort(); // the consistency level
         boolean arePositional = (readFlags(in, version) & (VALUES | NAMES)) == VALUES;
         if (arePositional) {
@@ -61,7 +61,7 @@ final class RequestDecoder {
     }
 
     /// Of BATCH: names cannot be told for its statements' values, and it has no values of its own.
-    static void readBatchOptions(BodyReader in, Request request) {
+    public static void readBatchOptions(BodyReader in, Request request) {
         readConsistency(in, request);
         request.values.reset(in.array());
         int flags = readFlags(in, request.protocolVersion);
@@ -74,7 +74,7 @@ final class RequestDecoder {
     }
 
     /// The flags of PREPARE, which only v5 has.
-    static void readPrepareOptions(BodyReader in, Request request) {
+    public static void readPrepareOptions(BodyReader in, Request request) {
         if (request.protocolVersion < Protocol.V5) {
             return;
         }
@@ -141,7 +141,7 @@ final class RequestDecoder {
         }
     }
 
-    static void readValues(BodyReader in, BoundValues values, boolean named, int version) {
+    public static void readValues(BodyReader in, BoundValues values, boolean named, int version) {
         values.reset(in.array());
         int count = in.readShort();
         for (int i = 0; i < count; i++) {

@@ -1,4 +1,4 @@
-package io.helenus.engine.server.transport;
+package io.helenus.engine.server.transport.protocol;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.sstable.file.Snappy;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The body compression of protocol v3 and v4, which a client chooses in STARTUP. Protocol v5 supports only LZ4, and
 /// applies it to segments.
-enum BodyCompression {
+public enum BodyCompression {
     /// The plain length (int) and an LZ4 block.
     LZ4(Lz4.RATIO_MAX) {
         @Override
@@ -23,19 +23,19 @@ enum BodyCompression {
         }
 
         @Override
-        void decompress(byte[] from, int at, int length, byte[] to, int plainBytes) {
+        public void decompress(byte[] from, int at, int length, byte[] to, int plainBytes) {
             if (plainBytes > 0) {
                 Lz4.decompress(from, at + Integer.BYTES, length - Integer.BYTES, to, plainBytes);
             }
         }
 
         @Override
-        int packedBytesMax(int plainBytes) {
+        public int packedBytesMax(int plainBytes) {
             return Integer.BYTES + Lz4.compressedBytesMax(plainBytes);
         }
 
         @Override
-        int compress(byte[] from, int length, byte[] to) {
+        public int compress(byte[] from, int length, byte[] to) {
             for (int i = 0; i < Integer.BYTES; i++) {
                 to[i] = (byte) (length >>> Integer.SIZE - Byte.SIZE * (i + 1));
             }
@@ -55,7 +55,7 @@ enum BodyCompression {
         }
 
         @Override
-        void decompress(byte[] from, int at, int length, byte[] to, int plainBytes) {
+        public void decompress(byte[] from, int at, int length, byte[] to, int plainBytes) {
             try {
                 Snappy.decompress(from, at, length, to, plainBytes);
             } catch (Snappy.DamagedException e) {
@@ -64,18 +64,18 @@ enum BodyCompression {
         }
 
         @Override
-        int packedBytesMax(int plainBytes) {
+        public int packedBytesMax(int plainBytes) {
             return Snappy.compressedBytesMax(plainBytes);
         }
 
         @Override
-        int compress(byte[] from, int length, byte[] to) {
+        public int compress(byte[] from, int length, byte[] to) {
             return Snappy.compress(from, length, to);
         }
     };
 
     /// As SUPPORTED names them.
-    static final List<String> NAMES =
+    public static final List<String> NAMES =
             Arrays.stream(values()).map(each -> each.name().toLowerCase(Locale.ROOT)).toList();
 
     private final int ratioMax;
@@ -85,7 +85,7 @@ enum BodyCompression {
     }
 
     /// What a client asks for in STARTUP; null for no compression.
-    static @Nullable BodyCompression asked(@Nullable String name, int version) {
+    public static @Nullable BodyCompression asked(@Nullable String name, int version) {
         if (name == null || name.isEmpty()) {
             return null;
         }
@@ -102,7 +102,7 @@ enum BodyCompression {
     }
 
     /// How many bytes a body says that it holds, which is more than it can hold in no case.
-    int plainBytes(byte[] array, int at, int length) {
+    public int plainBytes(byte[] array, int at, int length) {
         int plain = claimedBytes(array, at, length);
         if (plain < 0 || plain > (long) ratioMax * length) {
             throw CqlException.protocol(
@@ -114,10 +114,10 @@ enum BodyCompression {
     abstract int claimedBytes(byte[] array, int at, int length);
 
     /// Fills exactly the first `plainBytes` of `to`, or fails with a PROTOCOL error.
-    abstract void decompress(byte[] from, int at, int length, byte[] to, int plainBytes);
+    public abstract void decompress(byte[] from, int at, int length, byte[] to, int plainBytes);
 
-    abstract int packedBytesMax(int plainBytes);
+    public abstract int packedBytesMax(int plainBytes);
 
     /// Compresses the first `length` bytes of `from` into a body; returns its length.
-    abstract int compress(byte[] from, int length, byte[] to);
+    public abstract int compress(byte[] from, int length, byte[] to);
 }

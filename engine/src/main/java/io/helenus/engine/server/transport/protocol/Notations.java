@@ -1,4 +1,4 @@
-package io.helenus.engine.server.transport;
+package io.helenus.engine.server.transport.protocol;
 
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.util.NetUtil;
@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /// Writes the protocol's notations.
-final class Notations {
+public final class Notations {
     private static final int SHORT_MAX = 0xffff;
 
     private Notations() {}
 
     /// `[string]`. A text of more than 65 535 bytes is cut at a character's end.
-    static void writeString(ByteWriter out, String text) {
+    public static void writeString(ByteWriter out, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         int length = bytes.length;
         if (length > SHORT_MAX) {
@@ -25,7 +25,7 @@ final class Notations {
         out.writeShort(length).writeBytes(bytes, 0, length);
     }
 
-    static void writeStringList(ByteWriter out, List<String> texts) {
+    public static void writeStringList(ByteWriter out, List<String> texts) {
         int count = Math.min(texts.size(), SHORT_MAX);
         out.writeShort(count);
         for (int i = 0; i < count; i++) {
@@ -33,12 +33,12 @@ final class Notations {
         }
     }
 
-    static void writeShortBytes(ByteWriter out, byte[] bytes) {
+    public static void writeShortBytes(ByteWriter out, byte[] bytes) {
         out.writeShort(bytes.length).writeBytes(bytes);
     }
 
     /// `[inet]`: address and port.
-    static void writeInet(ByteWriter out, InetSocketAddress address) {
+    public static void writeInet(ByteWriter out, InetSocketAddress address) {
         byte[] ip = address.getAddress().getAddress();
         out.writeByte(ip.length).writeBytes(ip).writeInt(address.getPort());
     }

@@ -1,4 +1,4 @@
-package io.helenus.engine.server.transport;
+package io.helenus.engine.server.transport.protocol;
 
 import io.helenus.engine.error.CqlException;
 import net.jpountz.lz4.LZ4Compressor;
@@ -7,7 +7,7 @@ import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
 /// LZ4 blocks over byte arrays. The library is loaded when the first client asks for compression.
-final class Lz4 {
+public final class Lz4 {
     /// No block grows more than this when it is decompressed: a larger claim is a lie.
     static final int RATIO_MAX = 255;
 
@@ -17,17 +17,17 @@ final class Lz4 {
 
     private Lz4() {}
 
-    static int compressedBytesMax(int length) {
+    public static int compressedBytesMax(int length) {
         return COMPRESSOR.maxCompressedLength(length);
     }
 
     /// Returns the number of bytes written at `toOffset`.
-    static int compress(byte[] from, int offset, int length, byte[] to, int toOffset) {
+    public static int compress(byte[] from, int offset, int length, byte[] to, int toOffset) {
         return COMPRESSOR.compress(from, offset, length, to, toOffset, to.length - toOffset);
     }
 
     /// Fills exactly the first `plainBytes` of `to`, or fails with a PROTOCOL error.
-    static void decompress(byte[] from, int offset, int length, byte[] to, int plainBytes) {
+    public static void decompress(byte[] from, int offset, int length, byte[] to, int plainBytes) {
         int done;
         try {
             done = DECOMPRESSOR.decompress(from, offset, length, to, 0, plainBytes);

@@ -1,4 +1,4 @@
-package io.helenus.engine.server.transport;
+package io.helenus.engine.server.transport.protocol;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
@@ -24,12 +24,12 @@ import java.util.TreeMap;
 ///
 /// Failures are a number in v4 and a map of address to reason in v5. Below the version in the last column, a code is
 /// replaced with one that older clients know, as in Cassandra.
-final class ErrorEncoder {
+public final class ErrorEncoder {
     private static final String CAS = "CAS";
 
     private ErrorEncoder() {}
 
-    static void write(ByteWriter out, int version, CqlException error) {
+    public static void write(ByteWriter out, int version, CqlException error) {
         switch (error) {
             case CqlException.Unavailable unavailable -> {
                 start(out, ErrorCode.UNAVAILABLE, error);
@@ -52,7 +52,7 @@ final class ErrorEncoder {
     }
 
     /// Whether an answer ends with a number that the Java driver does not read.
-    static boolean hasContentions(int version, CqlException error) {
+    public static boolean hasContentions(int version, CqlException error) {
         return version >= Protocol.V5
                 && error instanceof CqlException.Request request
                 && request.code() == ErrorCode.WRITE_TIMEOUT

@@ -1,0 +1,193 @@
+package io.helenus.engine.replication.read;
+
+import io.helenus.engine.cluster.placement.KeyspaceReplicas;
+import io.helenus.engine.cluster.placement.ReplicaNode;
+import io.helenus.engine.cluster.placement.ReplicaSet;
+import io.helenus.engine.cluster.placement.SpeculativeRetryDelay;
+import io.helenus.engine.coordinator.ConsistencyLevel;
+import io.helenus.engine.replication.replica.protocol.GracePeriod;
+import io.helenus.engine.replication.replica.protocol.KeyRange;
+import io.helenus.engine.replication.replica.protocol.ReadRequest;
+import io.helenus.engine.replication.request.ReplicaClient;
+import io.helenus.engine.replication.request.ResponseWaiter;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.sstable.model.BlockNotCachedException;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// Sends the rounds of one read command to replicas, awaits their responses, and performs read repair where they differ.
+/// Used by the thread of its [ReplicaReadMerger].
+final class ReplicaReads implements ReplicaIndexScan.Rounds {
+    private static final int RESPONSE_BYTES_MIN = 256 << 10;
+    private static final int RESPONSE_BYTES_MAX = 4 << 20;
+
+    /// The size of a response is known only when it has arrived, so the charge mainly limits concurrency: the least is
+    /// taken before the first request, and the most fits any budget.
+    private static final int CHARGE_BYTES_MIN = 64 << 10;
+
+    private static final int CHARGE_BYTES_MAX = 4 << 20;
+
+    private final ReplicaClient calls;
+    private final ResponseWaiter waiting;
+    private final ReadCommand command;
+    private final KeyspaceReplicas keyspace;
+    private final ConsistencyLevel level;
+    private final GracePeriod grace;
+    private final long retryNanos;
+    private boolean isCharged;
+    private long chargedBytes;
+    private int rowsMax;
+    private int bytesMax = RESPONSE_BYTES_MIN;
+    private @Nullable ReadProfile profile;
+    private @Nullable BitSet unneeded; // null once projected responses have differed
+
+    ReplicaReads(
+            ReplicaClient calls,
+            ReadCommand command,
+            ConsistencyLevel level,
+            ResponseWaiter waiting) {
+        this.waiting = waiting;
+        this.calls = calls;
+        this.command = command;
+        this.level = level;
+        keyspace = command.table().replicas();
+        grace = new GracePeriod(calls.nowSeconds(), command.table().graceSeconds());
+        retryNanos =
+                command.kind() == ReadCommand.Kind.SCAN
+                        ? SpeculativeRetryDelay.NEVER
+                        : command.table().retryNanos(calls.timeouts().read().toNanos());
+        unneeded = command.unneeded();
+        rowsMax = command.rowsMax();
+    }
+
+    void profileInto(@Nullable ReadProfile into) {
+        profile = into;
+        if (into != null) {
+            into.onReplicatedRead();
+        }
+    }
+
+    /// Requests more from now on, because a response has ended early.
+    void enlarge() {
+        bytesMax = Math.min(RESPONSE_BYTES_MAX, 2 * bytesMax);
+        rowsMax = rowsMax > Integer.MAX_VALUE / 4 ? rowsMax : 4 * rowsMax;
+    }
+
+    void startCharging() {
+        isCharged = true;
+        charge(CHARGE_BYTES_MIN);
+    }
+
+    void refund() {
+        Charge.refund(chargedBytes);
+        chargedBytes = 0;
+    }
+
+    private void charge(long bytes) {
+        long more = Math.min(bytes, CHARGE_BYTES_MAX) - chargedBytes;
+        if (more > 0) {
+            Charge.memory(more, "the responses of replicas");
+            chargedBytes += more;
+        }
+    }
+
+    /// A reader on an event loop cannot wait for another round.
+    void requireTime() {
+        if (!waiting.mayTakeTime()) {
+            throw BlockNotCachedException.INSTANCE;
+        }
+    }
+
+    ReadRound begin(ReplicaSet replicas, List<KeyRange> asked) {
+        ReadRound round = round(replicas, asked);
+        round.begin();
+        return round;
+    }
+
+    ReadRound round(ReplicaSet replicas, List<KeyRange> asked) {
+        return round(replicas, asked, grace);
+    }
+
+    private ReadRound round(ReplicaSet replicas, List<KeyRange> asked, GracePeriod omitted) {
+        int bytes = Math.min(bytesMax, calls.repairBytesMax());
+        ReadRequest question =
+                new ReadRequest(command.table().id(), rowsMax, bytes, omitted, asked);
+        return round(replicas, mayProject(replicas) ? question.omitting(unneeded) : question);
+    }
+
+    /// The whole response of an older replica would differ from the projected ones, and cost a second round.
+    private boolean mayProject(ReplicaSet replicas) {
+        boolean may = unneeded != null;
+        for (int i = 0; may && i < replicas.size(); i++) {
+            ReplicaNode node = replicas.get(i);
+            may = !node.isUp() || calls.canProject(node);
+        }
+        return may;
+    }
+
+    private ReadRound round(ReplicaSet replicas, ReadRequest request) {
+        return new ReadRound(calls, keyspace, replicas, request, level, retryNanos, waiting)
+                .profiledBy(profile);
+    }
+
+    ReadRound.Result await(ReadRound round) {
+        waiting.await(round::isOver);
+        if (profile != null) {
+            profile.countResponses();
+        }
+        ReadRound.Result result = round.result();
+        if (isCharged) {
+            charge(2 * round.responseBytes()); // with the copy of the current row
+        }
+        boolean mayLackTombstones =
+                command.table().purgesAfterRepair() && !result.question().grace().isEndless();
+        boolean hasOmissions = round.hasOmissions();
+        boolean compares = hasOmissions || mayLackTombstones || command.table().repairsReads();
+        if (result.answers().size() == 1 || !compares) {
+            return result;
+        }
+        List<ReplicaDiff.Missing> missing =
+                new ReplicaDiff(command.table().incarnation()).compare(result);
+        if (missing.isEmpty()) {
+            return result;
+        }
+        requireTime();
+        if (hasOmissions || mayLackTombstones) {
+            // Read repair needs the omitted values, and an omitted element may keep a row alive.
+            // The row that one replica seems to miss may be deleted there by an omitted tombstone.
+            unneeded = null;
+            GracePeriod tombstones =
+                    mayLackTombstones ? GracePeriod.ENDLESS : result.question().grace();
+            ReadRound again = round(round.replicas(), result.question().ranges(), tombstones);
+            again.begin();
+            return await(again);
+        }
+        if (profile != null) {
+            profile.onReadRepair();
+        }
+        new BlockingReadRepair(calls, command.table(), level, waiting)
+                .repair(missing, round.replicas(), result.from());
+        return result;
+    }
+
+    @Override
+    public Supplier<ReadRound.Result> places(
+            ReplicaSet replicas, List<KeyRange> searched, int positionsMax) {
+        ReadRequest request =
+                new ReadRequest(command.table().id(), positionsMax, bytesMax, grace, searched);
+        ReadRound round = round(replicas, request);
+        round.begin();
+        return () -> {
+            waiting.await(round::isOver);
+            return round.result();
+        };
+    }
+
+    @Override
+    public Supplier<ReadRound.Result> rows(ReplicaSet replicas, List<KeyRange> asked) {
+        ReadRound round = begin(replicas, asked);
+        return () -> await(round);
+    }
+}
