@@ -42,11 +42,6 @@ final class BlobFunctions {
         }
 
         @Override
-        public boolean isPure() {
-            return true;
-        }
-
-        @Override
         public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
             Slice value = arguments[0];
             if (value.hasBytes()) {

@@ -57,13 +57,12 @@ final class CastFunctions {
         add(table, from, to, (e, a, out) -> Times.write(to, Times.millis(from, a[0]), e, out));
     }
 
-    private static void add(
-            FunctionTable table, NativeType from, NativeType to, SimpleFunction.Body body) {
+    private static void add(FunctionTable table, NativeType from, NativeType to, Computation body) {
         table.add(new Cast(name(to.cqlName()), from, to, body));
     }
 
     /// Its name in a result is what was written.
-    private record Cast(String name, NativeType from, NativeType to, SimpleFunction.Body body)
+    private record Cast(String name, NativeType from, NativeType to, Computation body)
             implements ScalarFunction {
         @Override
         public List<CqlType> argumentTypes() {
@@ -73,11 +72,6 @@ final class CastFunctions {
         @Override
         public CqlType returnType() {
             return to;
-        }
-
-        @Override
-        public boolean isPure() {
-            return true;
         }
 
         @Override

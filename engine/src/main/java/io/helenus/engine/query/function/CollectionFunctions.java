@@ -54,7 +54,7 @@ final class CollectionFunctions {
     }
 
     private static GenericFunction of(
-            Parameter parameter, ForType<CqlType> result, ForType<SimpleFunction.Body> body) {
+            Parameter parameter, ForType<CqlType> result, ForType<Computation> body) {
         return new GenericFunction(
                 List.of(parameter),
                 0,
@@ -105,7 +105,7 @@ final class CollectionFunctions {
     }
 
     /// @param sign 1 for the greatest, -1 for the least; null of none
-    private static ForType<SimpleFunction.Body> extreme(int sign) {
+    private static ForType<Computation> extreme(int sign) {
         return type ->
                 (_, a, out) -> {
                     CqlType element = element(type);
@@ -139,7 +139,7 @@ final class CollectionFunctions {
                 };
     }
 
-    private static ForType<SimpleFunction.Body> total(boolean average) {
+    private static ForType<Computation> total(boolean average) {
         return type ->
                 (evaluation, a, out) -> {
                     Total total = Total.of((NativeType) element(type), average);

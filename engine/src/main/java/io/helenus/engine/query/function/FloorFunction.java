@@ -62,11 +62,6 @@ final class FloorFunction implements ScalarFunction {
     }
 
     @Override
-    public boolean isPure() {
-        return true;
-    }
-
-    @Override
     public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
         for (Slice argument : arguments) {
             if (argument.length() <= 0) {

@@ -17,7 +17,7 @@ final class FunctionTable {
             List<String> names,
             List<? extends CqlType> arguments,
             CqlType returned,
-            SimpleFunction.Body body) {
+            Computation body) {
         add(names, arguments, returned, true, body);
     }
 
@@ -26,7 +26,7 @@ final class FunctionTable {
             List<? extends CqlType> arguments,
             CqlType returned,
             boolean pure,
-            SimpleFunction.Body body) {
+            Computation body) {
         for (String name : names) {
             add(new SimpleFunction(name, List.copyOf(arguments), returned, pure, body));
         }

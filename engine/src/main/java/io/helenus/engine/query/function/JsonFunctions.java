@@ -50,11 +50,6 @@ final class JsonFunctions {
         }
 
         @Override
-        public boolean isPure() {
-            return true;
-        }
-
-        @Override
         public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
             CqlType type = argumentTypes.getFirst();
             Slice value = arguments[0];
@@ -70,11 +65,6 @@ final class JsonFunctions {
         @Override
         public List<CqlType> argumentTypes() {
             return List.of(NativeType.TEXT);
-        }
-
-        @Override
-        public boolean isPure() {
-            return true;
         }
 
         @Override

@@ -82,13 +82,8 @@ public final class MaskFunctions {
         table.add("mask_outer", partly(false));
     }
 
-    record Mask(
-            String name, List<CqlType> argumentTypes, CqlType returnType, SimpleFunction.Body body)
+    record Mask(String name, List<CqlType> argumentTypes, CqlType returnType, Computation body)
             implements ScalarFunction {
-        @Override
-        public boolean isPure() {
-            return true;
-        }
 
         @Override
         public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {

@@ -23,88 +23,43 @@ final class NumberFunctions {
     }
 
     private enum Kind {
-        ABS {
-            @Override
-            long of(long value) {
-                return Math.abs(value);
-            }
-
-            @Override
-            double of(double value) {
-                return Math.abs(value);
-            }
-
-            @Override
-            BigDecimal of(BigDecimal value) {
-                return value.abs();
-            }
-        },
-        EXP {
-            @Override
-            double of(double value) {
-                return Math.exp(value);
-            }
-
-            @Override
-            BigDecimal of(BigDecimal value) {
-                return DecimalMath.exp(value);
-            }
-        },
-        LOG {
-            @Override
-            double of(double value) {
-                return Math.log(value);
-            }
-
-            @Override
-            BigDecimal of(BigDecimal value) {
-                return DecimalMath.log(value);
-            }
-        },
-        LOG10 {
-            @Override
-            double of(double value) {
-                return Math.log10(value);
-            }
-
-            @Override
-            BigDecimal of(BigDecimal value) {
-                return DecimalMath.log10(value);
-            }
-        },
-        ROUND {
-            @Override
-            long of(long value) {
-                return value;
-            }
-
-            @Override
-            double of(double value) {
-                return Math.round(value);
-            }
-
-            @Override
-            float of(float value) {
-                return Math.round(value);
-            }
-
-            @Override
-            BigDecimal of(BigDecimal value) {
-                return DecimalMath.round(value);
-            }
-        };
+        ABS,
+        EXP,
+        LOG,
+        LOG10,
+        ROUND;
 
         long of(long value) {
-            return (long) of((double) value);
+            return switch (this) {
+                case ABS -> Math.abs(value);
+                case ROUND -> value;
+                default -> (long) of((double) value);
+            };
         }
 
-        abstract double of(double value);
+        double of(double value) {
+            return switch (this) {
+                case ABS -> Math.abs(value);
+                case EXP -> Math.exp(value);
+                case LOG -> Math.log(value);
+                case LOG10 -> Math.log10(value);
+                case ROUND -> (double) Math.round(value);
+            };
+        }
 
         float of(float value) {
-            return (float) of((double) value);
+            return this == ROUND ? (float) Math.round(value) : (float) of((double) value);
         }
 
-        abstract BigDecimal of(BigDecimal value);
+        BigDecimal of(BigDecimal value) {
+            return switch (this) {
+                case ABS -> value.abs();
+                case EXP -> DecimalMath.exp(value);
+                case LOG -> DecimalMath.log(value);
+                case LOG10 -> DecimalMath.log10(value);
+                case ROUND -> DecimalMath.round(value);
+            };
+        }
     }
 
     private record NumberFunction(Kind kind, NativeType type) implements ScalarFunction {
@@ -121,11 +76,6 @@ final class NumberFunctions {
         @Override
         public CqlType returnType() {
             return type;
-        }
-
-        @Override
-        public boolean isPure() {
-            return true;
         }
 
         @Override

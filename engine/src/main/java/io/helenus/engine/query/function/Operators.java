@@ -128,11 +128,6 @@ public final class Operators {
         }
 
         @Override
-        public boolean isPure() {
-            return true;
-        }
-
-        @Override
         public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
             if (SimpleFunction.isNull(arguments[0], left)
                     || SimpleFunction.isNull(arguments[1], right)) {
@@ -295,11 +290,6 @@ public final class Operators {
         @Override
         public CqlType returnType() {
             return type;
-        }
-
-        @Override
-        public boolean isPure() {
-            return true;
         }
 
         @Override

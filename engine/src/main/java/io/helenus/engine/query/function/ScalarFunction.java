@@ -1,13 +1,13 @@
 package io.helenus.engine.query.function;
 
 import io.helenus.engine.cluster.auth.Resource;
-import io.helenus.engine.query.value.Evaluation;
-import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// A scalar function. Immutable and thread-safe.
-public interface ScalarFunction {
+public interface ScalarFunction extends Computation {
     /// Without keyspace; lower case.
     String name();
 
@@ -31,17 +31,16 @@ public interface ScalarFunction {
     }
 
     /// Whether equal arguments always give equal results.
-    boolean isPure();
+    default boolean isPure() {
+        return true;
+    }
 
-    /// Computes the result into `out`, which may be one of the arguments.
-    void execute(Evaluation evaluation, Slice[] arguments, Slice out);
-
-    /// `name(type, type)`: how error messages list it.
+    /// How error messages list it.
     default String signature() {
-        StringBuilder text = new StringBuilder(qualifiedName()).append(" : (");
-        for (int i = 0; i < argumentTypes().size(); i++) {
-            text.append(i == 0 ? "" : ", ").append(argumentTypes().get(i).cqlName());
-        }
-        return text.append(") -> ").append(returnType().cqlName()).toString();
+        String arguments =
+                IntStream.range(0, argumentTypes().size())
+                        .mapToObj(i -> typeWithCells(i).cqlName())
+                        .collect(Collectors.joining(", "));
+        return "%s : (%s) -> %s".formatted(qualifiedName(), arguments, returnType().cqlName());
     }
 }

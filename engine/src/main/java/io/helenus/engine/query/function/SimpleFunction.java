@@ -7,13 +7,12 @@ import java.util.List;
 
 /// A function that returns null for null arguments.
 record SimpleFunction(
-        String name, List<CqlType> argumentTypes, CqlType returnType, boolean isPure, Body body)
+        String name,
+        List<CqlType> argumentTypes,
+        CqlType returnType,
+        boolean isPure,
+        Computation body)
         implements ScalarFunction {
-    /// What a function does with arguments that all have bytes.
-    @FunctionalInterface
-    interface Body {
-        void execute(Evaluation evaluation, Slice[] arguments, Slice out);
-    }
 
     SimpleFunction {
         argumentTypes = List.copyOf(argumentTypes);

@@ -33,11 +33,6 @@ final class TokenFunction implements ScalarFunction {
     }
 
     @Override
-    public boolean isPure() {
-        return true;
-    }
-
-    @Override
     public void execute(Evaluation evaluation, Slice[] arguments, Slice out) {
         ByteWriter key = new ByteWriter();
         for (Slice argument : arguments) {

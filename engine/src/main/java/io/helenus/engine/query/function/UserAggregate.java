@@ -83,12 +83,6 @@ public final class UserAggregate implements ScalarFunction {
         return false;
     }
 
-    @Override
-    public String signature() {
-        return UserFunction.signature(
-                schema.toString(), schema.argumentTypes(), schema.returnType());
-    }
-
     /// For one execution of a statement.
     public Group newGroup() {
         return new Group();

@@ -4,6 +4,7 @@ import io.helenus.engine.cluster.auth.Resource;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
+import io.helenus.engine.query.value.Values;
 import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ddl.FunctionSupport;
@@ -15,7 +16,6 @@ import io.helenus.engine.udf.FunctionRuntime;
 import io.helenus.engine.udf.types.JavaCodec;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// A user-defined function. It is compiled on its first execution, which never runs on an event loop.
@@ -69,19 +69,6 @@ public final class UserFunction implements ScalarFunction {
     @Override
     public boolean isPure() {
         return false;
-    }
-
-    @Override
-    public String signature() {
-        return signature(schema.toString(), schema.argumentTypes(), schema.returnType());
-    }
-
-    static String signature(String name, List<CqlType> arguments, CqlType returned) {
-        return "%s : (%s) -> %s"
-                .formatted(
-                        name,
-                        arguments.stream().map(CqlType::cqlName).collect(Collectors.joining(", ")),
-                        returned.cqlName());
     }
 
     /// Whether the function is called for these arguments: many are not if one is null.
@@ -170,7 +157,9 @@ public final class UserFunction implements ScalarFunction {
     private void setResult(boolean hasResult, ByteWriter arena, int at, Slice out) {
         if (hasResult) {
             out.set(arena.array(), at, arena.length() - at);
-            normalize(out, arena);
+            if (isNormalized) { // a function returns sets and maps in any order
+                Values.normalize(schema.returnType().freeze(), arena, out);
+            }
         } else {
             out.setNull();
         }
@@ -184,15 +173,5 @@ public final class UserFunction implements ScalarFunction {
     private @Nullable Object decode(int index, Slice value) {
         return JavaCodec.decode(
                 argumentTypes.get(index), value.array(), value.offset(), value.length());
-    }
-
-    /// Elements of sets and keys of maps come in the order that the function gave them.
-    private void normalize(Slice out, ByteWriter arena) {
-        CqlType type = schema.returnType().freeze();
-        if (isNormalized && !NormalForm.isNormal(type, out.array(), out.offset(), out.length())) {
-            int at = arena.length();
-            NormalForm.write(type, out.array(), out.offset(), out.length(), arena);
-            out.set(arena.array(), at, arena.length() - at);
-        }
     }
 }

@@ -223,6 +223,26 @@ abstract sealed class ColumnOperation {
         }
     }
 
+    /// On a multi-cell column, with a value. Does nothing if that is unset.
+    abstract static class WithOperand extends Complex {
+        private final ValueTerm value;
+
+        WithOperand(ColumnSchema column, ValueTerm value) {
+            super(column);
+            this.value = value;
+        }
+
+        @Override
+        final void write(Workspace workspace, WriteTimes times, MutationWriter out) {
+            value.evaluate(workspace.evaluation, workspace.slice);
+            if (!workspace.slice.isUnset()) {
+                write(workspace, times, workspace.slice, out);
+            }
+        }
+
+        abstract void write(Workspace workspace, WriteTimes times, Slice slice, MutationWriter out);
+    }
+
     /// `column = value`; null deletes.
     static final class SetSimple extends Simple {
         private final ValueTerm value;
@@ -248,34 +268,15 @@ abstract sealed class ColumnOperation {
         }
     }
 
-    /// `DELETE column`
-    static final class DeleteSimple extends Simple {
-        DeleteSimple(ColumnSchema column) {
-            super(column);
-        }
-
-        @Override
-        void write(Workspace workspace, WriteTimes times, RowWriter row) {
-            row.tombstone(column.id(), times.timestamp, times.deletionTime);
-        }
-    }
-
     /// `column = value` of a multi-cell column: what is older goes, then the elements.
-    static final class SetComplex extends Complex {
-        private final ValueTerm value;
+    static final class SetComplex extends WithOperand {
 
         SetComplex(ColumnSchema column, ValueTerm value) {
-            super(column);
-            this.value = value;
+            super(column, value);
         }
 
         @Override
-        void write(Workspace workspace, WriteTimes times, MutationWriter out) {
-            Slice slice = workspace.slice;
-            value.evaluate(workspace.evaluation, slice);
-            if (slice.isUnset()) {
-                return;
-            }
+        void write(Workspace workspace, WriteTimes times, Slice slice, MutationWriter out) {
             // One less, so that the new elements are newer than the deletion.
             deleteColumn(workspace, times.timestamp - 1, times.deletionTime, out);
             if (slice.hasBytes()) {
@@ -297,12 +298,10 @@ abstract sealed class ColumnOperation {
     }
 
     /// `column = column + value` of a list, set or map.
-    static final class AddElements extends Complex {
-        private final ValueTerm value;
+    static final class AddElements extends WithOperand {
 
         AddElements(ColumnSchema column, ValueTerm value) {
-            super(column);
-            this.value = value;
+            super(column, value);
         }
 
         @Override
@@ -311,9 +310,7 @@ abstract sealed class ColumnOperation {
         }
 
         @Override
-        void write(Workspace workspace, WriteTimes times, MutationWriter out) {
-            Slice slice = workspace.slice;
-            value.evaluate(workspace.evaluation, slice);
+        void write(Workspace workspace, WriteTimes times, Slice slice, MutationWriter out) {
             if (slice.hasBytes()) {
                 elements(workspace, times, slice, out);
             }
@@ -322,15 +319,12 @@ abstract sealed class ColumnOperation {
 
     /// `column = value + column` of a list: paths with times before a date that no append has, the
     /// later prepended the earlier.
-    static final class PrependElements extends Complex {
+    static final class PrependElements extends WithOperand {
         /// 2010-01-01, in 100-nanosecond steps since 1970.
         private static final long REFERENCE_STEPS = 12_623_040_000_000_000L;
 
-        private final ValueTerm value;
-
         PrependElements(ColumnSchema column, ValueTerm value) {
-            super(column);
-            this.value = value;
+            super(column, value);
         }
 
         @Override
@@ -339,9 +333,7 @@ abstract sealed class ColumnOperation {
         }
 
         @Override
-        void write(Workspace workspace, WriteTimes times, MutationWriter out) {
-            Slice slice = workspace.slice;
-            value.evaluate(workspace.evaluation, slice);
+        void write(Workspace workspace, WriteTimes times, Slice slice, MutationWriter out) {
             if (!slice.hasBytes()) {
                 return;
             }
@@ -376,32 +368,21 @@ abstract sealed class ColumnOperation {
     }
 
     /// `column[key] = value` of a map.
-    static final class SetMapEntry extends Complex {
+    static final class SetMapEntry extends WithOperand {
         private final ValueTerm key;
-        private final ValueTerm value;
 
         SetMapEntry(ColumnSchema column, ValueTerm key, ValueTerm value) {
-            super(column);
+            super(column, value);
             this.key = key;
-            this.value = value;
         }
 
         @Override
-        void write(Workspace workspace, WriteTimes times, MutationWriter out) {
-            Slice slice = workspace.slice;
-            value.evaluate(workspace.evaluation, slice);
-            if (slice.isUnset()) {
-                return;
-            }
+        void write(Workspace workspace, WriteTimes times, Slice slice, MutationWriter out) {
             byte[] array = slice.array();
             int offset = slice.offset();
             int length = slice.length();
-            keyPath(workspace, key);
+            keyPath(this, workspace, key, "map key");
             element(workspace, times, array, offset, length, out);
-        }
-
-        private void keyPath(Workspace workspace, ValueTerm term) {
-            keyPath(this, workspace, term, "map key");
         }
 
         static void keyPath(Complex operation, Workspace workspace, ValueTerm term, String what) {
@@ -421,23 +402,16 @@ abstract sealed class ColumnOperation {
     }
 
     /// `column.field = value` of a user type.
-    static final class SetField extends Complex {
+    static final class SetField extends WithOperand {
         private final int field;
-        private final ValueTerm value;
 
         SetField(ColumnSchema column, int field, ValueTerm value) {
-            super(column);
+            super(column, value);
             this.field = field;
-            this.value = value;
         }
 
         @Override
-        void write(Workspace workspace, WriteTimes times, MutationWriter out) {
-            Slice slice = workspace.slice;
-            value.evaluate(workspace.evaluation, slice);
-            if (slice.isUnset()) {
-                return;
-            }
+        void write(Workspace workspace, WriteTimes times, Slice slice, MutationWriter out) {
             fieldPath(workspace, field);
             element(workspace, times, slice.array(), slice.offset(), slice.length(), out);
         }
@@ -464,37 +438,17 @@ abstract sealed class ColumnOperation {
         }
     }
 
-    /// `DELETE column.field`
-    static final class DeleteField extends Complex {
-        private final int field;
-
-        DeleteField(ColumnSchema column, int field) {
-            super(column);
-            this.field = field;
-        }
-
-        @Override
-        void write(Workspace workspace, WriteTimes times, MutationWriter out) {
-            fieldPath(workspace, field);
-            element(workspace, times, workspace.path.array(), 0, -1, out);
-        }
-    }
-
     /// `column = column - value`: the elements of a set, or the keys of a map, that a set names.
-    static final class RemoveElements extends Complex {
-        private final ValueTerm value;
+    static final class RemoveElements extends WithOperand {
         private final SetType valueType;
 
         RemoveElements(ColumnSchema column, ValueTerm value, SetType valueType) {
-            super(column);
-            this.value = value;
+            super(column, value);
             this.valueType = valueType;
         }
 
         @Override
-        void write(Workspace workspace, WriteTimes times, MutationWriter out) {
-            Slice slice = workspace.slice;
-            value.evaluate(workspace.evaluation, slice);
+        void write(Workspace workspace, WriteTimes times, Slice slice, MutationWriter out) {
             if (!slice.hasBytes()) {
                 return;
             }

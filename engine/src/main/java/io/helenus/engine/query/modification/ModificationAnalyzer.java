@@ -555,7 +555,7 @@ public final class ModificationAnalyzer {
             case Modification.DeleteColumn _ ->
                     column.isMultiCell()
                             ? new ColumnOperation.DeleteComplex(column)
-                            : new ColumnOperation.DeleteSimple(column);
+                            : new ColumnOperation.SetSimple(column, ValueTerm.Constant.NULL);
             case Modification.DeleteElement element -> {
                 if (!column.type().isCollection()) {
                     throw CqlException.invalid(
@@ -588,7 +588,8 @@ public final class ModificationAnalyzer {
                     throw CqlException.invalid(
                             "Invalid field deletion operation for non-UDT column " + column.name());
                 }
-                yield new ColumnOperation.DeleteField(column, field(column, type, field.field()));
+                yield new ColumnOperation.SetField(
+                        column, field(column, type, field.field()), ValueTerm.Constant.NULL);
             }
         };
     }

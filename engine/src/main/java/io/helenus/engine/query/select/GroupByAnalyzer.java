@@ -2,6 +2,7 @@ package io.helenus.engine.query.select;
 
 import io.helenus.cql.ast.Term;
 import io.helenus.engine.error.CqlException;
+import io.helenus.engine.query.function.ScalarFunction;
 import io.helenus.engine.query.function.UserFunction;
 import io.helenus.engine.query.plan.WhereAnalyzer;
 import io.helenus.engine.query.plan.WhereClause;
@@ -147,31 +148,37 @@ final class GroupByAnalyzer {
 
     /// Only the first argument may depend on the row.
     private static void checkMonotonic(Selector.Call call) {
+        if (!(call.function() instanceof ScalarFunction function)) {
+            throw notMonotonic("a value of type " + call.type().cqlName());
+        }
         List<Selector> arguments = call.arguments();
         boolean monotonic =
-                MONOTONIC.contains(call.function().name())
-                        && !(call.function() instanceof UserFunction);
+                MONOTONIC.contains(function.name()) && !(function instanceof UserFunction);
         for (int i = 0; i < arguments.size(); i++) {
             boolean isConstant = !arguments.get(i).dependsOnRow();
             monotonic &= isConstant == i > 0;
         }
         if (!monotonic) {
-            throw CqlException.invalid(
-                    "Only monotonic functions are supported in the GROUP BY clause. Got: %s "
-                            .formatted(signature(call)));
+            throw notMonotonic(signature(function, call));
         }
         if (arguments.getFirst() instanceof Selector.Call inner) {
             checkMonotonic(inner);
         }
     }
 
-    private static String signature(Selector.Call call) {
-        StringBuilder text = new StringBuilder(call.function().qualifiedName()).append(" : (");
+    private static CqlException notMonotonic(String what) {
+        return CqlException.invalid(
+                "Only monotonic functions are supported in the GROUP BY clause. Got: %s "
+                        .formatted(what));
+    }
+
+    private static String signature(ScalarFunction function, Selector.Call call) {
+        StringBuilder text = new StringBuilder(function.qualifiedName()).append(" : (");
         for (int i = 0; i < call.arguments().size(); i++) {
             text.append(i == 0 ? "" : ", ");
-            text.append(call.function().argumentTypes().get(i).cqlName());
+            text.append(function.argumentTypes().get(i).cqlName());
             text.append(call.arguments().get(i).dependsOnRow() ? "" : "(constant)");
         }
-        return text.append(") -> ").append(call.function().returnType().cqlName()).toString();
+        return text.append(") -> ").append(function.returnType().cqlName()).toString();
     }
 }

@@ -68,7 +68,7 @@ public final class SelectAnalyzer {
                 new SelectorBinder(table, binder, fetched, masks, rowFunctions);
         selection(select, selectorBinder, selectors, specs);
         if (select.json()) {
-            Selector row = new Selector.Call(new JsonObject(specs), selectors);
+            Selector row = new Selector.Call(NativeType.TEXT, new JsonObject(specs), selectors);
             selectors.clear();
             selectors.add(row);
             specs.clear();

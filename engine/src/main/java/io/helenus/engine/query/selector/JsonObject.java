@@ -1,18 +1,17 @@
 package io.helenus.engine.query.selector;
 
-import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.function.Computation;
 import io.helenus.engine.query.json.JsonWriter;
 import io.helenus.engine.query.term.ColumnSpec;
 import io.helenus.engine.query.value.Evaluation;
 import io.helenus.engine.query.value.Slice;
 import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.NativeType;
 import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The selector of SELECT JSON: builds an object with one member for each item of the select list.
-public final class JsonObject implements ScalarFunction {
+public final class JsonObject implements Computation {
     private final List<CqlType> types = new ArrayList<>();
     private final List<byte[]> names = new ArrayList<>();
 
@@ -21,26 +20,6 @@ public final class JsonObject implements ScalarFunction {
             types.add(item.type());
             names.add(JsonWriter.name(item.name()));
         }
-    }
-
-    @Override
-    public String name() {
-        return "[json]";
-    }
-
-    @Override
-    public List<CqlType> argumentTypes() {
-        return List.copyOf(types);
-    }
-
-    @Override
-    public CqlType returnType() {
-        return NativeType.TEXT;
-    }
-
-    @Override
-    public boolean isPure() {
-        return true;
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.helenus.engine.query.selector;
 
-import io.helenus.engine.query.function.ScalarFunction;
+import io.helenus.engine.query.function.Computation;
 import io.helenus.engine.query.term.FunctionTerm;
 import io.helenus.engine.query.term.ValueTerm;
 import io.helenus.engine.query.value.Evaluation;
@@ -192,16 +192,16 @@ public abstract class Selector {
     }
 
     public static final class Call extends Selector {
-        private final ScalarFunction function;
+        private final Computation function;
         private final List<Selector> arguments;
 
-        public Call(ScalarFunction function, List<Selector> arguments) {
-            super(function.returnType().freeze()); // what is computed has no cells
+        public Call(CqlType type, Computation function, List<Selector> arguments) {
+            super(type.freeze()); // what is computed has no cells
             this.function = function;
             this.arguments = List.copyOf(arguments);
         }
 
-        public ScalarFunction function() {
+        public Computation function() {
             return function;
         }
 
@@ -239,7 +239,7 @@ public abstract class Selector {
             for (Selector argument : arguments) {
                 ofGroup.add(argument.ofGroup(aggregates));
             }
-            return new Call(function, ofGroup);
+            return new Call(type(), function, ofGroup);
         }
     }
 

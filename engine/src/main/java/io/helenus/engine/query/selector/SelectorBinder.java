@@ -164,7 +164,7 @@ public final class SelectorBinder {
         for (int i = 0; i < parts.size(); i++) {
             selectors.add(bindPart(parts.get(i), Composites.partType(type, i)));
         }
-        return new Selector.Call(new Composition(type, selectors.size()), selectors);
+        return new Selector.Call(type, new Composition(type), selectors);
     }
 
     /// An argument or an element: as it was bound to learn its type, or for the type that its place has.
@@ -216,7 +216,8 @@ public final class SelectorBinder {
         Selector of = bindPart(hint.term(), type);
         return of.type().equals(type)
                 ? of
-                : new Selector.Call(new Composition.Same(of.type(), type), List.of(of));
+                : new Selector.Call(
+                        type, (_, arguments, out) -> out.set(arguments[0]), List.of(of));
     }
 
     private Selector cast(Term.Cast cast) {
@@ -245,7 +246,7 @@ public final class SelectorBinder {
             selectors.forEach(AggregateBinder::requireOfRow);
             return aggregated(new Accumulation(aggregate, selectors));
         }
-        return new Selector.Call(function, selectors);
+        return new Selector.Call(function.returnType(), function, selectors);
     }
 
     private boolean isContext(Term.FunctionCall call) {

@@ -68,7 +68,7 @@ public abstract sealed class ValueTerm
                 }
                 Values.validate(spec.type(), values.array(), values.offset(index), length);
                 if (normalized) {
-                    Values.normalize(spec.type(), evaluation, out);
+                    Values.normalize(spec.type(), evaluation.arena(), out);
                 }
             }
         }

@@ -63,11 +63,11 @@ public final class Values {
     }
 
     /// Brings a bound value into the form in which it is stored.
-    public static void normalize(CqlType type, Evaluation evaluation, Slice value) {
+    public static void normalize(CqlType type, ByteWriter arena, Slice value) {
         if (NormalForm.isNormal(type, value.array(), value.offset(), value.length())) {
             return;
         }
-        ByteWriter arena = evaluation.arena();
+
         int at = arena.length();
         NormalForm.write(type, value.array(), value.offset(), value.length(), arena);
         value.set(arena.array(), at, arena.length() - at);
