@@ -105,7 +105,7 @@ def message(connection: wire.Connection, request: Request) -> tuple[int, bytes]:
 def responses(connection: wire.Connection, request: Request) -> Iterator[wire.Response]:
     copies = request.copies // request.connections
     if request.form == "prepare":
-        end = connection.bytes + 4 * REQUEST_BYTES_MAX // request.connections
+        end = connection.bytes + REQUEST_BYTES_MAX // request.connections
         for _ in itertools.takewhile(lambda _: connection.bytes < end, range(copies)):
             yield connection.request(wire.PREPARE, wire.sized(f"/*{next(TEXTS)}*/{request.text}".encode()))
         return

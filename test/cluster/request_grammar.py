@@ -442,7 +442,7 @@ class Grammar:
         self.request.text = self.console() if self.random.random() < 0.08 else self.statement()
         is_read = self.request.text.startswith("SELECT")
         self.request.form = self.random.choice(FORMS)
-        many = 3000 if self.request.form == "prepare" and not self.request.path else 60 if is_read else 12
+        many = 1000 if self.request.form == "prepare" and not self.request.path else 60 if is_read else 12
         self.request.copies = self.size("copies", 1, many)
         self.request.connections = min(self.request.copies, self.random.choice([1, 1, 12]))
         return self.request

@@ -234,7 +234,7 @@ public final class Node implements AutoCloseable {
                         node.storage(),
                         opened.clock(),
                         opened.agreed().servingStop()::reason);
-        ports.monitoring().attach(components, readiness);
+        ports.monitoring().attach(components, readiness, requestBudget());
     }
 
     private void serveClients() throws IOException {

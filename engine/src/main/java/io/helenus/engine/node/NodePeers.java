@@ -190,6 +190,7 @@ final class NodePeers implements NodeService {
                             node,
                             Objects.requireNonNull(movements)::dropsStaleRows,
                             security,
+                            opened.threads().requests().budget(),
                             options.operations().roomBytesMin());
             parts.add("streams", streams);
             parts.add("replica request handlers", ports.loops()::await);

@@ -14,6 +14,7 @@ import io.helenus.engine.server.bulkload.StreamService;
 import io.helenus.engine.server.bulkload.StreamTables;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.RowCursor;
 import io.netty.channel.ChannelPipeline;
@@ -43,6 +44,7 @@ final class NodeStreams implements StreamTables, AutoCloseable {
             NodeContext node,
             Predicate<String> dropsStaleRows,
             StreamSecurity security,
+            RequestBudget budget,
             long roomBytesMin) {
         schemas = node.schemas();
         storage = node.storage();
@@ -54,7 +56,7 @@ final class NodeStreams implements StreamTables, AutoCloseable {
         workers =
                 node.executors()
                         .bounded("helenus-stream", WORKERS, Integer.MAX_VALUE, IDLE_SECONDS);
-        service = new StreamService(this, security, workers, node.nanoTime());
+        service = new StreamService(this, security, workers, budget, node.nanoTime());
     }
 
     /// Takes over a connection on which files come. On its event loop.

@@ -7,6 +7,7 @@ import io.helenus.engine.server.monitoring.MetricsServer;
 import io.helenus.engine.server.monitoring.Readiness;
 import io.helenus.engine.server.monitoring.sources.JvmSource;
 import io.helenus.engine.server.monitoring.sources.NodeSources;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.metrics.registry.MetricRegistry;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.IOException;
@@ -30,7 +31,7 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
     private static final long IDLE_SECONDS = 90; // longer than the usual scrape intervals
     private static final long END_SECONDS = 10;
 
-    private record Attached(MetricRegistry registry, Readiness readiness) {}
+    private record Attached(MetricRegistry registry, Readiness readiness, RequestBudget budget) {}
 
     private final NodeOptions options;
     private final MetricsOptions settings;
@@ -82,11 +83,12 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
     }
 
     /// Registers the node's built-in metrics, once its components exist.
-    public void attach(NodeSources.Components components, Readiness readiness) {
+    public void attach(
+            NodeSources.Components components, Readiness readiness, RequestBudget budget) {
         MetricRegistry registry = components.metrics().registry();
         registry.register(this::collectProcess);
         registry.register(new NodeSources(components, settings.tablesMax()));
-        attached = new Attached(registry, readiness);
+        attached = new Attached(registry, readiness, budget);
     }
 
     /// From now on the node is not ready, and its components are no longer read.
@@ -125,6 +127,12 @@ public final class NodeMonitoring implements MetricsServer.Source, AutoCloseable
         MetricSnapshot process = new MetricSnapshot();
         process.include(this::collectProcess);
         return process;
+    }
+
+    @Override
+    public @Nullable RequestBudget budget() {
+        Attached node = attached;
+        return node == null ? null : node.budget;
     }
 
     /// Null if the node has no metrics port.

@@ -27,6 +27,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
@@ -143,7 +144,10 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
         try {
             shared.workers()
                     .execute(() -> {
-                        RequestAccount account = openAccount(login);
+                        RequestAccount account =
+                                openAccount(
+                                        shared.console().budget(),
+                                        Objects.requireNonNullElse(login.role(), channel));
                         try {
                             if (received.isForConsole()) {
                                 serveConsole(received, login, account);
@@ -158,18 +162,6 @@ final class AdminConnection extends HttpConnection<FullHttpRequest> {
             LOG.debug("An admin request arrived during shutdown", e);
             answer(503, error("The node is stopping"));
         }
-    }
-
-    private RequestAccount openAccount(Login login) {
-        String role = login.role();
-        return new RequestAccount(
-                shared.console().budget(),
-                role != null ? role : channel,
-                () -> {
-                    if (!channel.isActive()) {
-                        throw new CqlException(ErrorCode.OVERLOADED, "The client has disconnected");
-                    }
-                });
     }
 
     private void serveConsole(Received received, Login login, RequestAccount account) {

@@ -1,6 +1,7 @@
 package io.helenus.engine.server.bulkload;
 
 import io.helenus.engine.cluster.messaging.connection.Hello;
+import io.helenus.engine.util.budget.RequestAccount;
 import io.helenus.engine.util.metrics.LogText;
 import io.helenus.sstable.model.ByteWriter;
 import io.netty.buffer.ByteBuf;
@@ -128,7 +129,10 @@ final class StreamConnection extends SimpleChannelInboundHandler<ByteBuf> {
                     return;
                 }
             }
-            try {
+            // All loads share one part of the budget. A complete file is stored even without its
+            // sender.
+            try (var account = new RequestAccount(shared.budget(), StreamService.class, () -> {});
+                    RequestAccount.Scope _ = account.enter()) {
                 to.onMessage(Frames.of(next));
             } catch (IOException | RuntimeException e) {
                 if (e instanceof StreamException) {

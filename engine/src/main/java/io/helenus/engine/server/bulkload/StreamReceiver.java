@@ -1,6 +1,8 @@
 package io.helenus.engine.server.bulkload;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.schema.InvalidSchemaBytesException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.SchemaHeader;
@@ -8,6 +10,7 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.describe.SnapshotText;
 import io.helenus.engine.storage.IncomingFile;
 import io.helenus.engine.storage.TableImport;
+import io.helenus.engine.util.budget.Charge;
 import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -54,6 +57,7 @@ final class StreamReceiver implements AutoCloseable {
     /// @throws IOException if something failed here: the sender has been told
     void onMessage(Frames.Frame frame) throws IOException {
         try {
+            Charge.memory(frame.payload().remaining(), "a message of a bulk load");
             switch (frame.type()) {
                 case StreamFormat.OPEN -> {
                     var _ = Frames.parse(frame, this::open);
@@ -75,7 +79,8 @@ final class StreamReceiver implements AutoCloseable {
             throw e;
         } catch (IOException | RuntimeException e) {
             giveUp();
-            fail(StreamFormat.TRY_AGAIN, e);
+            boolean isTooLarge = e instanceof CqlException cql && cql.code() == ErrorCode.INVALID;
+            fail(isTooLarge ? StreamFormat.REFUSED : StreamFormat.TRY_AGAIN, e);
             throw e;
         }
     }

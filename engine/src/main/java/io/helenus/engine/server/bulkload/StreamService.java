@@ -1,6 +1,7 @@
 package io.helenus.engine.server.bulkload;
 
 import io.helenus.engine.cluster.messaging.LogLimiter;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import java.io.IOException;
@@ -15,7 +16,11 @@ public final class StreamService implements AutoCloseable {
     public static final int CONNECTIONS_MAX = 64;
 
     /// What its connections share.
-    record Shared(StreamTables tables, StreamReceptions receptions, Executor workers) {}
+    record Shared(
+            StreamTables tables,
+            StreamReceptions receptions,
+            Executor workers,
+            RequestBudget budget) {}
 
     private final Shared shared;
     private final StreamSecurity security;
@@ -24,10 +29,14 @@ public final class StreamService implements AutoCloseable {
     /// @param workers write files; there are at least as many as connections of the greatest number
     ///     that are to be served at a time
     public StreamService(
-            StreamTables tables, StreamSecurity security, Executor workers, LongSupplier nanoTime) {
+            StreamTables tables,
+            StreamSecurity security,
+            Executor workers,
+            RequestBudget budget,
+            LongSupplier nanoTime) {
         this.security = security;
         refusals = new LogLimiter(nanoTime);
-        shared = new Shared(tables, new StreamReceptions(nanoTime), workers);
+        shared = new Shared(tables, new StreamReceptions(nanoTime), workers, budget);
     }
 
     /// Takes over a connection whose hello has been answered. On its event loop.

@@ -1,5 +1,9 @@
 package io.helenus.engine.server.monitoring;
 
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.util.budget.Charge;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.http.HttpConnection;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -115,9 +119,33 @@ final class MetricsConnection extends HttpConnection<Object> {
         if (!channel.isActive()) {
             return;
         }
-        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        RequestBudget budget = shared.source().budget();
+        if (budget == null) {
+            respond(compresses);
+            return;
+        }
+        // Scrapes have no role, and share one part of the budget.
+        RequestAccount account = openAccount(budget, MetricsServer.class);
+        try (RequestAccount.Scope _ = account.enter()) {
+            var _ = channel.closeFuture().addListener(_ -> account.close());
+            respond(compresses);
+        }
+    }
+
+    private void respond(boolean compresses) {
+        ByteArrayOutputStream body =
+                new ByteArrayOutputStream() {
+                    @Override
+                    public synchronized void write(byte[] bytes, int offset, int length) {
+                        Charge.memory(length, "the metrics");
+                        super.write(bytes, offset, length);
+                    }
+                };
         try (OutputStream out = compresses ? new GZIPOutputStream(body) : body) {
             PrometheusText.write(shared.source().snapshot(), out);
+        } catch (CqlException e) {
+            send(text(HttpResponseStatus.SERVICE_UNAVAILABLE, String.valueOf(e.getMessage())));
+            return;
         } catch (IOException | RuntimeException e) {
             LOG.error("Formatting the metrics failed", e);
             send(text(HttpResponseStatus.INTERNAL_SERVER_ERROR, "failed; see the node's log"));

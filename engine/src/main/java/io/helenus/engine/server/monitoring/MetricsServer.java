@@ -2,6 +2,7 @@ package io.helenus.engine.server.monitoring;
 
 import io.helenus.engine.server.transport.EventLoops;
 import io.helenus.engine.server.transport.IoTransport;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.http.HttpServer;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import io.netty.channel.Channel;
@@ -32,6 +33,9 @@ public final class MetricsServer extends HttpServer {
 
         /// Called on the scrape executor.
         MetricSnapshot snapshot();
+
+        /// Null while the node starts, and exports only the metrics of its process.
+        @Nullable RequestBudget budget();
     }
 
     /// What the connections share.

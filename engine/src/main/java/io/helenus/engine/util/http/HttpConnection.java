@@ -1,5 +1,9 @@
 package io.helenus.engine.util.http;
 
+import io.helenus.engine.error.CqlException;
+import io.helenus.engine.error.ErrorCode;
+import io.helenus.engine.util.budget.RequestAccount;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -45,5 +49,18 @@ public abstract class HttpConnection<M> extends SimpleChannelInboundHandler<M> {
         LoggerFactory.getLogger(getClass())
                 .debug("The HTTP connection from {} failed", channel.remoteAddress(), cause);
         var _ = channel.close();
+    }
+
+    /// An account for this connection's request. The caller closes it when the connection has closed, because the response
+    /// is in memory until then.
+    protected final RequestAccount openAccount(RequestBudget budget, Object owner) {
+        return new RequestAccount(
+                budget,
+                owner,
+                () -> {
+                    if (!channel.isActive()) {
+                        throw new CqlException(ErrorCode.OVERLOADED, "The client has disconnected");
+                    }
+                });
     }
 }

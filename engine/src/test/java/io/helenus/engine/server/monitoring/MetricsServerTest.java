@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.server.transport.IoTransport;
+import io.helenus.engine.util.budget.RequestBudget;
 import io.helenus.engine.util.metrics.registry.Histogram;
 import io.helenus.engine.util.metrics.registry.MetricSnapshot;
 import java.io.ByteArrayInputStream;
@@ -29,7 +30,16 @@ final class MetricsServerTest {
     private static final String SCRAPE = "GET /metrics HTTP/1.1\r\n\r\n";
     private static final String LIVE = "GET /health/live HTTP/1.1\r\n\r\n";
 
-    private static final class Source implements MetricsServer.Source {
+    private int extraSeries;
+
+    private final class Source implements MetricsServer.Source {
+        private final RequestBudget budget = new RequestBudget(200_000, 150_000, System::nanoTime);
+
+        @Override
+        public RequestBudget budget() {
+            return budget;
+        }
+
         @Override
         public @Nullable String unreadyReason() {
             return "the node is starting";
@@ -39,6 +49,9 @@ final class MetricsServerTest {
         public MetricSnapshot snapshot() {
             MetricSnapshot out = new MetricSnapshot();
             out.counter("reads_total", "Reads.", "cluster").add(3, "a \"b\"\n\\é");
+            for (int i = 0; i < extraSeries; i++) {
+                out.gauge("rows", "Rows.", "table").add(1, "t" + i);
+            }
             double[] bounds = {0.5, Double.POSITIVE_INFINITY};
             out.histogram("wait_seconds", "Waits.")
                     .add(new Histogram(bounds, new long[] {2, 1}, 4));
@@ -178,5 +191,17 @@ final class MetricsServerTest {
         server.close();
         scrape.run();
         assertThat(response(client)).isEmpty();
+    }
+
+    @Test
+    void aScrapeIsChargedUntilItsConnectionCloses() throws IOException {
+        extraSeries = 5_000;
+        MetricsServer server = start(Runnable::run, NEVER);
+        for (int i = 0; i < 3; i++) {
+            assertThat(response(send(server, SCRAPE))).contains("200 OK", "t4999");
+        }
+        extraSeries = 20_000;
+        assertThat(response(send(start(Runnable::run, NEVER), SCRAPE)))
+                .contains(" 503 ", "for the metrics", "max_request_memory");
     }
 }
