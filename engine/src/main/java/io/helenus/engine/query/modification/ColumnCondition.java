@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /// One condition of an IF clause: on a column, an element of it or a field. Immutable.
 public final class ColumnCondition {
     private static final int NO_FIELD = -1;
+    private static final long CHECK_BYTES = 160;
+    private static final long VALUE_BYTES = 24;
 
     private final ColumnSchema column;
     private final @Nullable ValueTerm key;
@@ -196,6 +198,8 @@ public final class ColumnCondition {
 
         private Check(
                 Evaluation evaluation, byte @Nullable [] boundKey, List<byte @Nullable []> bound) {
+            // A batch can repeat a prepared statement, whose tokens it has not paid for.
+            Charge.memory(CHECK_BYTES + VALUE_BYTES * bound.size(), "conditions");
             this.boundKey = boundKey;
             mapKey =
                     boundKey == null || column.type() instanceof ListType

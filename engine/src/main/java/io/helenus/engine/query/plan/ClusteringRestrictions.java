@@ -251,7 +251,7 @@ public final class ClusteringRestrictions {
                         Combinations.of(prefixes.size(), suffixes.size(), "rows of a partition"));
         for (byte[] prefix : prefixes) {
             for (byte[] suffix : suffixes) {
-                Combinations.charge(prefix.length + suffix.length);
+                Combinations.charge(0);
                 all.add(concat(prefix, suffix));
             }
         }
@@ -259,6 +259,7 @@ public final class ClusteringRestrictions {
     }
 
     private static byte[] concat(byte[] prefix, byte... suffix) {
+        Combinations.chargeIfLong(prefix.length + suffix.length);
         byte[] all = Arrays.copyOf(prefix, prefix.length + suffix.length);
         System.arraycopy(suffix, 0, all, prefix.length, suffix.length);
         return all;
@@ -269,6 +270,7 @@ public final class ClusteringRestrictions {
         for (int i = 0; i < values.length; i++) {
             encode(values[i], columns.get(i), out);
         }
+        Combinations.chargeIfLong(out.length());
         return out.toArray();
     }
 

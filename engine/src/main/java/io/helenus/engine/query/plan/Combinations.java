@@ -18,6 +18,13 @@ final class Combinations {
         Charge.memory((long) OBJECT_BYTES + bytes, "the keys of IN");
     }
 
+    /// Charges a key or a bound that may repeat one long value for many combinations.
+    static void chargeIfLong(int bytes) {
+        if (bytes > OBJECT_BYTES) {
+            Charge.memory(bytes, "the keys of IN");
+        }
+    }
+
     /// How many there are of so many and so many.
     ///
     /// @param what they are
