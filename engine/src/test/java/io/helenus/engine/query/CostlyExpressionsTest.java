@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 import io.helenus.engine.Helenus;
+import io.helenus.sstable.model.ByteWriter;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Short statements that could cost all of a node's memory or time. What they allocate stands for both.
 class CostlyExpressionsTest {
@@ -45,6 +48,7 @@ class CostlyExpressionsTest {
         client.run(
                 "CREATE KEYSPACE ks WITH replication = {'class': 'SimpleStrategy', 'replication_factor': 1}",
                 "CREATE TABLE ks.t (k int PRIMARY KEY, v int, s text, m map<int, text>)",
+                "CREATE TABLE ks.keyed (k int, a text, b int, c text, z text STATIC, v int, PRIMARY KEY (k, a, b, c))",
                 "INSERT INTO ks.t (k, m) VALUES (1, %s)".formatted(elements),
                 "INSERT INTO ks.t (k, s) VALUES (2, '%s')".formatted("x".repeat(2 << 20)),
                 "INSERT INTO ks.t (k, v) VALUES (%d, 7)".formatted(TERMS));
@@ -171,5 +175,76 @@ class CostlyExpressionsTest {
                 .matches(
                         "! 2200 The request needs at least \\d+ bytes of memory, the last \\d+ for [a-z ]+;"
                                 + " the limit is 50331648 \\(max_request_memory\\)");
+    }
+
+    private static String numbered(int count, String term, String between) {
+        return IntStream.range(0, count)
+                .mapToObj(term::formatted)
+                .collect(Collectors.joining(between));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "UPDATE ks.keyed SET v = 1 WHERE k = 1 AND a = '%1$s' AND b IN (%2$s) AND c = ''",
+                "SELECT v FROM ks.keyed WHERE k = 1 AND a = '' AND b IN (%2$s) AND c > '%1$s'"
+            })
+    void aLongKeyIsChargedForEachCombination(String statement) {
+        String text = statement.formatted("x".repeat(60_000), numbered(10_000, "%d", ", "));
+        assertThat(ask(text, 300 * MIB).getFirst()).contains("for the keys of IN");
+    }
+
+    @Test
+    void aStaticValueIsChargedForEachRowOfAConditionalBatch() {
+        client.run(
+                "UPDATE ks.keyed SET z = '%s' WHERE k = 2".formatted("x".repeat(1 << 20)),
+                "UPDATE ks.keyed SET v = 1 WHERE k = 2 AND a = '' AND b IN (%s) AND c = ''"
+                        .formatted(numbered(500, "%d", ", ")));
+        String updates =
+                numbered(
+                        500,
+                        "UPDATE ks.keyed SET v = 2 WHERE k = 2 AND a = '' AND b = %d AND c = '' IF v = 1 AND z = ''",
+                        "; ");
+        assertThat(ask("BEGIN BATCH " + updates + " APPLY BATCH", 200 * MIB).getFirst())
+                .contains("max_request_memory");
+    }
+
+    @Test
+    void comparisonsWithElementsAllocateNothing() {
+        String conditions = times(500, "m CONTAINS '%s'".formatted(element(ELEMENTS - 1)), " AND ");
+        assertThat(
+                        ask(
+                                "SELECT k FROM ks.t WHERE k = 1 AND "
+                                        + conditions
+                                        + " ALLOW FILTERING",
+                                50 * MIB))
+                .endsWith(": 1");
+        assertThat(ask("UPDATE ks.t SET v = 1 WHERE k = 1 IF " + conditions, 50 * MIB))
+                .endsWith(": true");
+    }
+
+    @Test
+    void overloadsThatDoNotFitDoNotQuoteALongArgument() {
+        String sum = "from_json('60%s')".formatted(" ".repeat(1 << 20)) + " + (int) 0".repeat(60);
+        assertThat(ask("SELECT v FROM ks.t WHERE k = (int) " + sum, 100 * MIB)).endsWith(": 7");
+    }
+
+    @Test
+    void preparedStatementsAreEvictedByTheirMemory() {
+        RequestHandler requests = node.requests();
+        List<byte[]> ids = new ArrayList<>();
+        for (int i = 0; i < 30; i++) {
+            String text =
+                    "SELECT v FROM ks.t WHERE k IN (%d,%s)".formatted(i, times(10_000, "1", ","));
+            ids.add(
+                    requests.prepare(
+                                    text,
+                                    new Request().reset(4, new ClientState("test")),
+                                    new ByteWriter())
+                            .id());
+        }
+        assertThat(ids.stream().map(id -> requests.prepared(id, 0, id.length) != null))
+                .startsWith(false, false)
+                .endsWith(true, true);
     }
 }

@@ -135,6 +135,10 @@ final class DeferredRequest implements RequestHandler.Completion, Recipient, Run
         return stream;
     }
 
+    void addBytes(int more) {
+        bytes += more;
+    }
+
     int bytes() {
         return bytes;
     }

@@ -42,6 +42,10 @@ final class Dispatcher {
     private static final int LOOP_TEXT_CHARS_MAX = 4096;
 
     private static final BatchKind[] BATCH_KINDS = BatchKind.values();
+
+    /// The objects of a decoded entry, which can be many times its size in the message.
+    private static final int BATCH_ENTRY_BYTES = 128;
+
     private static final String[] LOOP_STATEMENTS = {"SELECT", "INSERT", "UPDATE", "DELETE", "USE"};
 
     private final LoopState loop;
@@ -134,6 +138,9 @@ final class Dispatcher {
             LOG.error("{} of {} failed", Protocol.name(opcode), client, e);
             sendError(client, replyVersion, stream, serverError(e), List.of());
         } finally {
+            if (opcode == Protocol.BATCH) {
+                loop.releaseValues();
+            }
             client.worked(loop.account.stop() + length);
         }
     }
@@ -330,6 +337,7 @@ final class Dispatcher {
         }
         BatchKind kind = BATCH_KINDS[type];
         int count = in.readShort();
+        loop.spare().addBytes(count * BATCH_ENTRY_BYTES);
         List<BatchEntry> entries = new ArrayList<>();
         int textChars = 0;
         for (int i = 0; i < count; i++) {

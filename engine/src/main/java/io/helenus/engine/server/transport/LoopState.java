@@ -28,6 +28,7 @@ final class LoopState {
 
     private static final int KEPT_VALUES_MAX = 256;
     private static final long RETRY_MILLIS = 1;
+    private static final byte[] NOTHING = {};
 
     final ServerContext shared;
     final EventLoop eventLoop;
@@ -150,6 +151,13 @@ final class LoopState {
     private static byte[] grown(int bytes) {
         int rounded = Integer.highestOneBit(Math.max(bytes, 1024) - 1) << 1;
         return new byte[bytes <= KEPT_BYTES_MAX ? rounded : bytes];
+    }
+
+    /// After a batch. Each of the reused entries could otherwise keep another large message in memory.
+    void releaseValues() {
+        for (int i = 0; i < batchValues.size() && batchValues.get(i).array().length > 0; i++) {
+            batchValues.get(i).reset(NOTHING);
+        }
     }
 
     BoundValues batchValues(int index) {
