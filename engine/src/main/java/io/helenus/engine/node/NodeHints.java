@@ -138,7 +138,7 @@ final class NodeHints implements GossipListener, HintSink, NodeService {
 
     @Override
     public List<VirtualTable> virtualTables() {
-        return List.of(new PendingHintsTable(this::rows));
+        return List.of(PendingHintsTable.of(this::rows));
     }
 
     private List<PendingHintsTable.Row> rows() {

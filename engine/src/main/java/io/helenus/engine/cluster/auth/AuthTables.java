@@ -7,41 +7,24 @@ import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
+import io.helenus.engine.schema.system.ComputedTable;
+import io.helenus.engine.schema.system.VirtualRows;
 import io.helenus.engine.schema.system.VirtualTable;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.value.Wire;
-import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// The tables of `system_auth`, computed from the role catalog with the rows that Cassandra would store. Any thread.
 public final class AuthTables {
-    /// By token, partition key and clustering. All keys are one or two texts.
-    private static final Comparator<byte[] @Nullable []> KEY_ORDER =
-            Comparator.<byte[] @Nullable []>comparingLong(
-                            row -> Murmur3Token.of(row[0], 0, row[0].length))
-                    .thenComparing(row -> row[0], Arrays::compareUnsigned)
-                    .thenComparing(row -> row[1], Arrays::compareUnsigned);
 
     private final Supplier<RoleCatalog> catalog;
     private final Supplier<Schema> schema;
-
-    /// Adds the rows of one table, with values in the order of [TableSchema#columns].
-    private interface Rows {
-        void addTo(List<byte[] @Nullable []> rows, RoleCatalog catalog);
-    }
-
-    private interface RoleRows {
-        void addTo(List<byte[] @Nullable []> rows, Role role);
-    }
 
     private AuthTables(Supplier<RoleCatalog> catalog, Supplier<Schema> schema) {
         this.catalog = catalog;
@@ -60,105 +43,88 @@ public final class AuthTables {
                 perRole("resource_role_permissons_index", this::permissionIndex),
                 perRole(
                         "network_permissions",
-                        (rows, role) -> restriction(rows, role, role.datacenters())),
+                        (rows, role) -> restriction(rows, role, "dcs", role.datacenters())),
                 perRole(
                         "cidr_permissions",
-                        (rows, role) -> restriction(rows, role, role.cidrGroups())),
+                        (rows, role) -> restriction(rows, role, "cidr_groups", role.cidrGroups())),
                 table("identity_to_role", AuthTables::identities),
                 table("cidr_groups", AuthTables::cidrGroups));
     }
 
-    private VirtualTable perRole(String name, RoleRows ofRole) {
+    private VirtualTable perRole(String name, BiConsumer<VirtualRows, Role> ofRole) {
         return table(
                 name,
-                (rows, all) -> all.roles().values().forEach(role -> ofRole.addTo(rows, role)));
+                (rows, all) -> all.roles().values().forEach(role -> ofRole.accept(rows, role)));
     }
 
-    private VirtualTable table(String name, Rows source) {
+    private VirtualTable table(String name, BiConsumer<VirtualRows, RoleCatalog> source) {
         TableSchema table =
                 Objects.requireNonNull(schema.get().table(SchemaNames.SYSTEM_AUTH, name));
-        return new VirtualTable() {
-            @Override
-            public TableSchema schema() {
-                return table;
-            }
-
-            @Override
-            public void rows(RowConsumer consumer) {
-                List<byte[] @Nullable []> rows = new ArrayList<>();
-                source.addTo(rows, catalog.get());
-                rows.sort(KEY_ORDER);
-                rows.forEach(consumer::row);
-            }
-
-            /// All rows are built and sorted for each read, which can be too slow for an event loop.
-            @Override
-            public boolean waitsForDisk() {
-                return true;
-            }
-        };
+        // Building and sorting all rows can be too slow for an event loop.
+        return ComputedTable.of(table, rows -> source.accept(rows, catalog.get())).blocking();
     }
 
-    private static void role(List<byte[] @Nullable []> rows, Role role) {
-        rows.add(
-                new byte[][] {
-                    Wire.text(role.name()),
-                    Wire.bool(role.canLogin()),
-                    Wire.bool(role.superuser()),
-                    Wire.textOrNull(role.passwordHash()),
-                    role.memberOf().isEmpty() ? null : set(role.memberOf())
-                });
+    private static void role(VirtualRows rows, Role role) {
+        rows.add()
+                .text("role", role.name())
+                .set("can_login", Wire.bool(role.canLogin()))
+                .set("is_superuser", Wire.bool(role.superuser()))
+                .text("salted_hash", role.passwordHash())
+                .set("member_of", role.memberOf().isEmpty() ? null : set(role.memberOf()));
     }
 
-    private static void memberships(List<byte[] @Nullable []> rows, Role member) {
-        member.memberOf().forEach(role -> rows.add(texts(role, member.name())));
+    private static void memberships(VirtualRows rows, Role member) {
+        member.memberOf()
+                .forEach(role -> rows.add().text("role", role).text("member", member.name()));
     }
 
-    private void permissions(List<byte[] @Nullable []> rows, Role role) {
+    private void permissions(VirtualRows rows, Role role) {
         role.grants()
                 .forEach((resource, permissions) ->
-                        rows.add(
-                                new byte[][] {
-                                    Wire.text(role.name()),
-                                    Wire.text(path(resource)),
-                                    set(permissions.stream().map(Permission::name).toList())
-                                }));
+                        rows.add()
+                                .text("role", role.name())
+                                .text("resource", path(resource))
+                                .set(
+                                        "permissions",
+                                        set(permissions.stream().map(Permission::name).toList())));
     }
 
-    private void permissionIndex(List<byte[] @Nullable []> rows, Role role) {
-        role.grants().keySet().forEach(resource -> rows.add(texts(path(resource), role.name())));
+    private void permissionIndex(VirtualRows rows, Role role) {
+        role.grants()
+                .keySet()
+                .forEach(resource ->
+                        rows.add().text("resource", path(resource)).text("role", role.name()));
     }
 
     private static void restriction(
-            List<byte[] @Nullable []> rows, Role role, Collection<String> names) {
+            VirtualRows rows, Role role, String column, Collection<String> names) {
         if (!names.isEmpty()) {
-            rows.add(
-                    new byte[][] {
-                        Wire.text(Resource.role(role.name()).path(List.of())), set(names)
-                    });
+            rows.add()
+                    .text("role", Resource.role(role.name()).path(List.of()))
+                    .set(column, set(names));
         }
     }
 
-    private static void identities(List<byte[] @Nullable []> rows, RoleCatalog catalog) {
-        catalog.identities().forEach((identity, role) -> rows.add(texts(identity, role)));
+    private static void identities(VirtualRows rows, RoleCatalog catalog) {
+        catalog.identities()
+                .forEach((identity, role) ->
+                        rows.add().text("identity", identity).text("role", role));
     }
 
-    private static void cidrGroups(List<byte[] @Nullable []> rows, RoleCatalog catalog) {
+    private static void cidrGroups(VirtualRows rows, RoleCatalog catalog) {
         catalog.cidrGroups()
-                .forEach((name, cidrs) -> rows.add(new byte[][] {Wire.text(name), cidrs(cidrs)}));
+                .forEach((name, cidrs) ->
+                        rows.add().text("cidr_group", name).set("cidrs", cidrs(cidrs)));
     }
 
     private static byte[] cidrs(List<Cidr> cidrs) {
-        ByteWriter out = new ByteWriter();
-        int at = ElementWriter.beginCollection(out);
-        for (Cidr cidr : cidrs.stream().sorted().toList()) {
-            ByteWriter tuple = new ByteWriter();
-            ElementWriter.write(tuple, Wire.inet(cidr.network()));
-            tuple.writeInt(Short.BYTES).writeShort(cidr.prefixLength());
-            ElementWriter.write(out, tuple.toArray());
-        }
-        ElementWriter.endCollection(out, at, cidrs.size());
-        return out.toArray();
+        return Wire.list(cidrs.stream().sorted().toList(), AuthTables::tuple);
+    }
+
+    private static byte[] tuple(Cidr cidr) {
+        ByteWriter tuple = new ByteWriter();
+        ElementWriter.write(tuple, Wire.inet(cidr.network()));
+        return tuple.writeInt(Short.BYTES).writeShort(cidr.prefixLength()).toArray();
     }
 
     private String path(Resource resource) {
@@ -175,10 +141,6 @@ public final class AuthTables {
             }
         }
         return resource.path(types.stream().map(CqlType::className).toList());
-    }
-
-    private static byte[] @Nullable [] texts(String first, String second) {
-        return new byte[][] {Wire.text(first), Wire.text(second)};
     }
 
     private static byte[] set(Collection<String> texts) {

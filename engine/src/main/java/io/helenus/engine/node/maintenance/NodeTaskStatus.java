@@ -24,7 +24,7 @@ public final class NodeTaskStatus implements NodeService {
 
     @Override
     public List<VirtualTable> virtualTables() {
-        return List.of(new BackgroundTasksTable(this::statuses));
+        return List.of(BackgroundTasksTable.of(this::statuses));
     }
 
     @Override

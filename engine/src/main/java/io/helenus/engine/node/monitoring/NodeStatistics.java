@@ -76,7 +76,7 @@ public final class NodeStatistics implements NodeService {
     @Override
     public List<VirtualTable> virtualTables() {
         List<VirtualTable> tables = new ArrayList<>(NodeViews.tables(views));
-        tables.add(new QueriesTable(views::queries));
+        tables.add(QueriesTable.of(views::queries));
         tables.addAll(TableViews.tables(() -> TableMetricRows.all(node.storage(), metrics)));
         tables.addAll(new MetricRows(metrics.registry()).tables());
         tables.addAll(hotPartitions.virtualTables());

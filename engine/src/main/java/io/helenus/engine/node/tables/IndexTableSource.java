@@ -37,9 +37,9 @@ public final class IndexTableSource {
 
     public List<VirtualTable> virtualTables() {
         return List.of(
-                new BuiltIndexesTable(schema, this::isBuilt),
-                new AttachedIndexesTable(this::rows),
-                new IndexFilesTable(this::files));
+                BuiltIndexesTable.of(schema, this::isBuilt),
+                AttachedIndexesTable.of(this::rows),
+                IndexFilesTable.of(this::files));
     }
 
     /// Builds under way, as `sstable_tasks` shows them. Each has the id of its table, if that is one of a time.

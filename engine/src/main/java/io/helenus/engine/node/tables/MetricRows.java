@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /// Supplies the rows of `system_views.metrics`. A histogram has two, `_count` and `_sum`. Any thread.
 public record MetricRows(MetricRegistry registry) {
     public List<VirtualTable> tables() {
-        return List.of(new MetricsTable(this::rows));
+        return List.of(MetricsTable.of(this::rows));
     }
 
     private List<MetricsTable.Row> rows() {

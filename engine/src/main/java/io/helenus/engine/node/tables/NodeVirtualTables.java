@@ -53,18 +53,18 @@ public final class NodeVirtualTables {
         List<TableSchema> views = new ArrayList<>(NodeViews.definitions());
         views.addAll(TableViews.definitions());
         views.addAll(CacheKeyTables.definitions());
-        views.add(PropertiesTable.definition());
+        views.add(PropertiesTable.SCHEMA);
         views.add(CompactionTables.SSTABLE_TASKS);
-        views.add(SnapshotsTable.definition());
-        views.add(QueriesTable.definition());
-        views.add(PendingHintsTable.definition());
+        views.add(SnapshotsTable.SCHEMA);
+        views.add(QueriesTable.SCHEMA);
+        views.add(PendingHintsTable.SCHEMA);
         views.addAll(RepairTables.definitions());
         views.addAll(RestoreTables.definitions());
-        views.add(MetricsTable.definition());
-        views.add(HotPartitionsTable.definition());
-        views.add(BackgroundTasksTable.definition());
-        views.add(AttachedIndexesTable.definition());
-        views.add(IndexFilesTable.definition());
+        views.add(MetricsTable.SCHEMA);
+        views.add(HotPartitionsTable.SCHEMA);
+        views.add(BackgroundTasksTable.SCHEMA);
+        views.add(AttachedIndexesTable.SCHEMA);
+        views.add(IndexFilesTable.SCHEMA);
         views.addAll(PeerTableSource.definitions());
         return views;
     }

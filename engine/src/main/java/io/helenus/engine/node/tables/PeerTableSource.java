@@ -49,14 +49,14 @@ public final class PeerTableSource {
 
     public static List<TableSchema> definitions() {
         List<TableSchema> all = new ArrayList<>(InternodeTables.definitions());
-        all.add(GossipTable.definition());
+        all.add(GossipTable.SCHEMA);
         return all;
     }
 
     public List<VirtualTable> tables() {
         List<VirtualTable> all =
                 new ArrayList<>(InternodeTables.tables(this::inbound, this::outbound));
-        all.add(new GossipTable(this::gossip));
+        all.add(GossipTable.of(this::gossip));
         return all;
     }
 

@@ -24,8 +24,8 @@ public record SystemTables(NodeContext node, LocalNode local) implements NodeSer
         List<VirtualTable> tables = new ArrayList<>(local.virtualTables());
         tables.addAll(CompactionTables.tables(() -> tasks(indexes), this::history));
         tables.addAll(indexes.virtualTables());
-        tables.add(new SnapshotsTable(() -> rows(node.storage().snapshots())));
-        tables.add(new PropertiesTable(SystemTables::properties));
+        tables.add(SnapshotsTable.of(() -> rows(node.storage().snapshots())));
+        tables.add(PropertiesTable.of(SystemTables::properties));
         return tables;
     }
 

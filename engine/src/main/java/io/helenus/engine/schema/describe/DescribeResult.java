@@ -141,7 +141,11 @@ public record DescribeResult(List<Column> columns, List<byte[][]> rows) {
                             && current.replication().strategy() != ReplicationParams.Strategy.LOCAL;
             if (current != null && isPlaced) {
                 columns.add(new Column("range_ownership", OWNERSHIP));
-                row.add(Wire.map(new TreeMap<>(cluster.ownership().apply(current)), Wire::texts));
+                row.add(
+                        Wire.map(
+                                new TreeMap<>(cluster.ownership().apply(current)),
+                                Wire::text,
+                                Wire::texts));
             }
             return new DescribeResult(
                     columns, Collections.singletonList(row.toArray(byte[][]::new)));

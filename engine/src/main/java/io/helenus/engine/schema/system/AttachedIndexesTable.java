@@ -3,13 +3,12 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
 /// `system_views.sai_column_indexes`: the storage-attached indexes, and whether they are built.
-public final class AttachedIndexesTable extends ListedTable<AttachedIndexesTable.Row> {
-    private static final TableSchema SCHEMA =
+public final class AttachedIndexesTable {
+    public static final TableSchema SCHEMA =
             SystemSchema.view("sai_column_indexes", "Storage-attached column index metadata")
                     .partitionKey("keyspace_name", NativeType.TEXT)
                     .clustering("index_name", NativeType.TEXT)
@@ -20,10 +19,6 @@ public final class AttachedIndexesTable extends ListedTable<AttachedIndexesTable
                     .regular("is_string", NativeType.BOOLEAN)
                     .regular("table_name", NativeType.TEXT)
                     .build();
-
-    private static final Comparator<Row> ORDER =
-            Comparator.comparing(Row::keyspace, SchemaProjection::byToken)
-                    .thenComparing(Row::index);
 
     /// An index.
     ///
@@ -38,17 +33,14 @@ public final class AttachedIndexesTable extends ListedTable<AttachedIndexesTable
             boolean isString,
             boolean isBuilt) {}
 
-    public AttachedIndexesTable(Supplier<List<Row>> indexes) {
-        super(SCHEMA, indexes, ORDER);
+    private AttachedIndexesTable() {}
+
+    public static VirtualTable of(Supplier<List<Row>> indexes) {
+        return ComputedTable.of(SCHEMA, indexes, AttachedIndexesTable::write);
     }
 
-    public static TableSchema definition() {
-        return SCHEMA;
-    }
-
-    @Override
-    VirtualRow write(Row row, VirtualRow out) {
-        return out.text("keyspace_name", row.keyspace())
+    private static void write(Row row, VirtualRow out) {
+        out.text("keyspace_name", row.keyspace())
                 .text("index_name", row.index())
                 .text("analyzer", row.analyzer())
                 .text("column_name", row.column())

@@ -6,12 +6,8 @@ import static io.helenus.engine.types.NativeType.INT;
 import static io.helenus.engine.types.NativeType.TEXT;
 import static io.helenus.engine.types.NativeType.TIMEUUID;
 
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.value.Wire;
-import io.helenus.sstable.model.ByteWriter;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -66,67 +62,35 @@ public final class CompactionTables {
 
     public static List<VirtualTable> tables(
             Supplier<List<TaskRow>> tasks, Supplier<List<HistoryRow>> history) {
-        return List.of(new Tasks(tasks), new History(history));
+        return List.of(
+                ComputedTable.of(SSTABLE_TASKS, tasks, CompactionTables::task),
+                ComputedTable.of(
+                        SystemSchema.systemTable("compaction_history"),
+                        history,
+                        CompactionTables::history));
     }
 
-    private static final class Tasks extends ListedTable<TaskRow> {
-        private static final Comparator<TaskRow> ORDER =
-                Comparator.comparing(
-                                (TaskRow row) -> Wire.text(row.keyspace()),
-                                SchemaProjection::byToken)
-                        .thenComparing(TaskRow::table)
-                        .thenComparingLong(row -> row.id().timestamp())
-                        .thenComparingLong(row -> row.id().getLeastSignificantBits());
-
-        Tasks(Supplier<List<TaskRow>> tasks) {
-            super(SSTABLE_TASKS, tasks, ORDER);
-        }
-
-        @Override
-        VirtualRow write(TaskRow task, VirtualRow row) {
-            return row.text("keyspace_name", task.keyspace())
-                    .text("table_name", task.table())
-                    .set("task_id", Wire.uuid(task.id()))
-                    .set("completion_ratio", Wire.float64(task.completion()))
-                    .text("kind", task.kind())
-                    .set("progress", Wire.int64(task.done()))
-                    .set("sstables", Wire.int32(task.files()))
-                    .text("target_directory", task.directory())
-                    .set("total", Wire.int64(task.total()))
-                    .text("unit", "bytes");
-        }
+    private static void task(TaskRow task, VirtualRow row) {
+        row.text("keyspace_name", task.keyspace())
+                .text("table_name", task.table())
+                .set("task_id", Wire.uuid(task.id()))
+                .set("completion_ratio", Wire.float64(task.completion()))
+                .text("kind", task.kind())
+                .set("progress", Wire.int64(task.done()))
+                .set("sstables", Wire.int32(task.files()))
+                .text("target_directory", task.directory())
+                .set("total", Wire.int64(task.total()))
+                .text("unit", "bytes");
     }
 
-    private static final class History extends ListedTable<HistoryRow> {
-        History(Supplier<List<HistoryRow>> history) {
-            super(
-                    SystemSchema.definition(SchemaNames.SYSTEM, "compaction_history"),
-                    history,
-                    Comparator.comparing(
-                            (HistoryRow row) -> Wire.uuid(row.id()), SchemaProjection::byToken));
-        }
-
-        @Override
-        VirtualRow write(HistoryRow done, VirtualRow row) {
-            return row.set("id", Wire.uuid(done.id()))
-                    .set("bytes_in", Wire.int64(done.bytesIn()))
-                    .set("bytes_out", Wire.int64(done.bytesOut()))
-                    .text("columnfamily_name", done.table())
-                    .set("compacted_at", Wire.int64(done.completedAtMillis()))
-                    .set("compaction_properties", Wire.textMap(done.properties()))
-                    .text("keyspace_name", done.keyspace())
-                    .set("rows_merged", rowsMerged(done.rowsMerged()));
-        }
-
-        private static byte[] rowsMerged(Map<Integer, Long> rows) {
-            ByteWriter out = new ByteWriter();
-            int at = ElementWriter.beginCollection(out);
-            rows.forEach((files, count) -> {
-                ElementWriter.write(out, Wire.int32(files));
-                ElementWriter.write(out, Wire.int64(count));
-            });
-            ElementWriter.endCollection(out, at, rows.size());
-            return out.toArray();
-        }
+    private static void history(HistoryRow done, VirtualRow row) {
+        row.set("id", Wire.uuid(done.id()))
+                .set("bytes_in", Wire.int64(done.bytesIn()))
+                .set("bytes_out", Wire.int64(done.bytesOut()))
+                .text("columnfamily_name", done.table())
+                .set("compacted_at", Wire.int64(done.completedAtMillis()))
+                .set("compaction_properties", Wire.textMap(done.properties()))
+                .text("keyspace_name", done.keyspace())
+                .set("rows_merged", Wire.map(done.rowsMerged(), Wire::int32, Wire::int64));
     }
 }

@@ -1,10 +1,6 @@
 package io.helenus.engine.schema.system;
 
-import io.helenus.engine.schema.SchemaNames;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.value.Wire;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -48,49 +44,29 @@ public final class EstimateTables {
         }
     }
 
-    private static final Comparator<Row> ORDER =
-            Comparator.comparing(Row::keyspace, SchemaProjection::byToken)
-                    .thenComparing(Row::table)
-                    .thenComparing(row -> row.type.text)
-                    .thenComparing(Row::start)
-                    .thenComparing(Row::end);
-
     private EstimateTables() {}
 
     public static List<VirtualTable> tables(Supplier<List<Row>> rows) {
         return List.of(
-                new Estimates(
-                        SystemSchema.definition(SchemaNames.SYSTEM, "size_estimates"), false, rows),
-                new Estimates(
-                        SystemSchema.definition(SchemaNames.SYSTEM, "table_estimates"),
-                        true,
-                        rows));
+                ComputedTable.of(
+                        SystemSchema.systemTable("size_estimates"),
+                        () ->
+                                rows.get().stream()
+                                        .filter(row -> row.type == RangeType.LOCAL_PRIMARY)
+                                        .toList(),
+                        EstimateTables::write),
+                ComputedTable.of(
+                        SystemSchema.systemTable("table_estimates"),
+                        rows,
+                        (row, out) -> write(row, out.text("range_type", row.type.text))));
     }
 
-    /// @param hasTypes whether it has ranges of all types, with a column that says which
-    private record Estimates(TableSchema schema, boolean hasTypes, Supplier<List<Row>> rows)
-            implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            List<Row> sorted = new ArrayList<>(rows.get());
-            sorted.sort(ORDER);
-            for (Row row : sorted) {
-                if (!hasTypes && row.type != RangeType.LOCAL_PRIMARY) {
-                    continue;
-                }
-                VirtualRow out =
-                        new VirtualRow(schema)
-                                .text("keyspace_name", row.keyspace)
-                                .text("table_name", row.table)
-                                .text("range_start", row.start())
-                                .text("range_end", row.end())
-                                .set("mean_partition_size", Wire.int64(row.meanBytes))
-                                .set("partitions_count", Wire.int64(row.partitions));
-                if (hasTypes) {
-                    out.text("range_type", row.type.text);
-                }
-                consumer.row(out.values());
-            }
-        }
+    private static void write(Row row, VirtualRow out) {
+        out.text("keyspace_name", row.keyspace)
+                .text("table_name", row.table)
+                .text("range_start", row.start())
+                .text("range_end", row.end())
+                .set("mean_partition_size", Wire.int64(row.meanBytes))
+                .set("partitions_count", Wire.int64(row.partitions));
     }
 }

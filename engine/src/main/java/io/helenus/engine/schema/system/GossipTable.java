@@ -4,14 +4,13 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
 import java.net.InetAddress;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Supplier;
 
 /// `system_views.gossip_info`: what `nodetool gossipinfo` shows, as far as Cassandra has columns for it.
-public final class GossipTable extends ListedTable<GossipTable.Row> {
+public final class GossipTable {
     /// All that a node of Cassandra may say; each has a column for its value and one for its version.
     private static final List<String> STATES =
             List.of(
@@ -52,11 +51,7 @@ public final class GossipTable extends ListedTable<GossipTable.Row> {
     private static final String TOKENS = "tokens";
 
     private static final String VERSION = "_version";
-    private static final TableSchema SCHEMA = schemaOfStates();
-
-    private static final Comparator<Row> ORDER =
-            Comparator.comparing((Row row) -> Wire.inet(row.address()), SchemaProjection::byToken)
-                    .thenComparingInt(Row::port);
+    public static final TableSchema SCHEMA = schemaOfStates();
 
     /// A node.
     ///
@@ -73,13 +68,11 @@ public final class GossipTable extends ListedTable<GossipTable.Row> {
     /// @param name Cassandra's, in any case
     public record State(String name, long version, String value) {}
 
-    /// @param nodes waits for the thread that gossips
-    public GossipTable(Supplier<List<Row>> nodes) {
-        super(SCHEMA, nodes, ORDER);
-    }
+    private GossipTable() {}
 
-    public static TableSchema definition() {
-        return SCHEMA;
+    /// @param nodes waits for the thread that gossips
+    public static VirtualTable of(Supplier<List<Row>> nodes) {
+        return ComputedTable.of(SCHEMA, nodes, GossipTable::write).blocking();
     }
 
     private static TableSchema schemaOfStates() {
@@ -97,13 +90,7 @@ public final class GossipTable extends ListedTable<GossipTable.Row> {
         return table.build();
     }
 
-    @Override
-    public boolean waitsForDisk() {
-        return true;
-    }
-
-    @Override
-    VirtualRow write(Row row, VirtualRow out) {
+    private static void write(Row row, VirtualRow out) {
         out.set("address", Wire.inet(row.address()))
                 .set("port", Wire.int32(row.port()))
                 .set("generation", whole(row.generation()))
@@ -119,7 +106,6 @@ public final class GossipTable extends ListedTable<GossipTable.Row> {
                 out.set(column + VERSION, whole(state.version()));
             }
         }
-        return out;
     }
 
     private static byte[] whole(long value) {

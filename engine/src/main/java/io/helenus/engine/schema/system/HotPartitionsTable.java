@@ -3,7 +3,6 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -11,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /// `system_views.hot_partitions`: the partitions for which this node has recently coordinated the most requests.
 public final class HotPartitionsTable implements VirtualTable {
-    private static final TableSchema SCHEMA =
+    public static final TableSchema SCHEMA =
             SystemSchema.view(
                             "hot_partitions",
                             "The most requested partitions of the last 10 to 20 seconds, by this coordinator")
@@ -46,10 +45,6 @@ public final class HotPartitionsTable implements VirtualTable {
         this.rows = rows;
     }
 
-    public static TableSchema definition() {
-        return SCHEMA;
-    }
-
     @Override
     public TableSchema schema() {
         return SCHEMA;
@@ -63,13 +58,10 @@ public final class HotPartitionsTable implements VirtualTable {
     /// The token is hidden with the key, because a short key is easy to find from its token.
     @Override
     public void rows(Predicate<TableSchema> mayReadKeys, RowConsumer consumer) {
-        Comparator<Row> order =
-                Comparator.comparing(
-                                (Row row) -> Wire.text(row.operation()), SchemaProjection::byToken)
-                        .thenComparingInt(Row::rank);
-        for (Row row : rows.get().stream().sorted(order).toList()) {
+        VirtualRows all = new VirtualRows(SCHEMA);
+        for (Row row : rows.get()) {
             VirtualRow out =
-                    new VirtualRow(SCHEMA)
+                    all.add()
                             .text("operation", row.operation())
                             .set("rank", Wire.int32(row.rank()))
                             .text("keyspace_name", row.table().keyspace())
@@ -78,12 +70,10 @@ public final class HotPartitionsTable implements VirtualTable {
                             .set("error_per_second", Wire.float64(row.errorPerSecond()))
                             .set("share", Wire.float64(row.share()));
             if (mayReadKeys.test(row.table())) {
-                out.set("partition_token", Wire.int64(row.token()));
-                if (row.key() != null) {
-                    out.text("partition_key", row.key());
-                }
+                out.set("partition_token", Wire.int64(row.token()))
+                        .text("partition_key", row.key());
             }
-            consumer.row(out.values());
         }
+        all.sort().sendTo(consumer);
     }
 }

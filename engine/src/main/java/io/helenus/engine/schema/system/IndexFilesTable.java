@@ -3,13 +3,12 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
 /// `system_views.sai_sstable_indexes`: the per-SSTable parts of storage-attached indexes.
-public final class IndexFilesTable extends ListedTable<IndexFilesTable.Row> {
-    private static final TableSchema SCHEMA =
+public final class IndexFilesTable {
+    public static final TableSchema SCHEMA =
             SystemSchema.view("sai_sstable_indexes", "SSTable index metadata")
                     .partitionKey("keyspace_name", NativeType.TEXT)
                     .clustering("index_name", NativeType.TEXT)
@@ -25,11 +24,6 @@ public final class IndexFilesTable extends ListedTable<IndexFilesTable.Row> {
                     .regular("start_token", NativeType.TEXT)
                     .regular("table_name", NativeType.TEXT)
                     .build();
-
-    private static final Comparator<Row> ORDER =
-            Comparator.comparing(Row::keyspace, SchemaProjection::byToken)
-                    .thenComparing(Row::index)
-                    .thenComparing(Row::file);
 
     /// A part. What the indexes of an SSTable would share takes nothing here.
     ///
@@ -49,17 +43,14 @@ public final class IndexFilesTable extends ListedTable<IndexFilesTable.Row> {
             long firstToken,
             long lastToken) {}
 
-    public IndexFilesTable(Supplier<List<Row>> files) {
-        super(SCHEMA, files, ORDER);
+    private IndexFilesTable() {}
+
+    public static VirtualTable of(Supplier<List<Row>> files) {
+        return ComputedTable.of(SCHEMA, files, IndexFilesTable::write);
     }
 
-    public static TableSchema definition() {
-        return SCHEMA;
-    }
-
-    @Override
-    VirtualRow write(Row row, VirtualRow out) {
-        return out.text("keyspace_name", row.keyspace())
+    private static void write(Row row, VirtualRow out) {
+        out.text("keyspace_name", row.keyspace())
                 .text("index_name", row.index())
                 .text("sstable_name", row.file())
                 .set("cell_count", Wire.int64(row.entries()))

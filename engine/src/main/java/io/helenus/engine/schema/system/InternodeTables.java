@@ -3,9 +3,7 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import io.helenus.sstable.model.ByteWriter;
 import java.net.InetAddress;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -92,9 +90,6 @@ public final class InternodeTables {
                     "using_bytes",
                     "using_reserve_bytes");
 
-    private static final Comparator<Place> ORDER =
-            Comparator.comparing(InternodeTables::key, SchemaProjection::byToken);
-
     private InternodeTables() {}
 
     public static List<TableSchema> definitions() {
@@ -103,7 +98,9 @@ public final class InternodeTables {
 
     public static List<VirtualTable> tables(
             Supplier<List<Inbound>> inbound, Supplier<List<Outbound>> outbound) {
-        return List.of(new InboundTable(inbound), new OutboundTable(outbound));
+        return List.of(
+                ComputedTable.of(INBOUND, inbound, InternodeTables::inbound),
+                ComputedTable.of(OUTBOUND, outbound, InternodeTables::outbound));
     }
 
     private static TableSchema counts(String name, String... columns) {
@@ -119,14 +116,6 @@ public final class InternodeTables {
         return table.build();
     }
 
-    private static byte[] key(Place place) {
-        ByteWriter key = new ByteWriter(32);
-        for (byte[] part : List.of(Wire.inet(place.address()), Wire.int32(place.port()))) {
-            key.writeShort(part.length).writeBytes(part).writeByte(0);
-        }
-        return key.toArray();
-    }
-
     private static VirtualRow place(VirtualRow out, Place place) {
         return out.set("address", Wire.inet(place.address()))
                 .set("port", Wire.int32(place.port()))
@@ -134,52 +123,38 @@ public final class InternodeTables {
                 .text("rack", place.rack());
     }
 
-    private static VirtualRow count(VirtualRow out, String name, Count count) {
-        return out.set(name + "_bytes", Wire.int64(count.bytes()))
+    private static void count(VirtualRow out, String name, Count count) {
+        out.set(name + "_bytes", Wire.int64(count.bytes()))
                 .set(name + "_count", Wire.int64(count.messages()));
     }
 
-    private static final class InboundTable extends ListedTable<Inbound> {
-        InboundTable(Supplier<List<Inbound>> rows) {
-            super(INBOUND, rows, Comparator.comparing(Inbound::from, ORDER));
-        }
-
-        /// Nobody counts the bytes of what cannot be read.
-        @Override
-        VirtualRow write(Inbound row, VirtualRow out) {
-            place(out, row.from())
-                    .set("corrupt_frames_recovered", Wire.int64(0))
-                    .set("corrupt_frames_unrecovered", Wire.int64(row.corrupt()))
-                    .set("error_count", Wire.int64(row.corrupt()))
-                    .set("throttled_count", Wire.int64(row.pauses()))
-                    .set("throttled_nanos", Wire.int64(row.pausedNanos()))
-                    .set("using_bytes", Wire.int64(row.waiting().bytes()))
-                    .set("using_reserve_bytes", Wire.int64(0));
-            count(out, "expired", row.expired());
-            count(out, "processed", row.handled());
-            count(out, "received", row.received());
-            return count(out, "scheduled", row.waiting());
-        }
+    /// Nobody counts the bytes of what cannot be read.
+    private static void inbound(Inbound row, VirtualRow out) {
+        place(out, row.from())
+                .set("corrupt_frames_recovered", Wire.int64(0))
+                .set("corrupt_frames_unrecovered", Wire.int64(row.corrupt()))
+                .set("error_count", Wire.int64(row.corrupt()))
+                .set("throttled_count", Wire.int64(row.pauses()))
+                .set("throttled_nanos", Wire.int64(row.pausedNanos()))
+                .set("using_bytes", Wire.int64(row.waiting().bytes()))
+                .set("using_reserve_bytes", Wire.int64(0));
+        count(out, "expired", row.expired());
+        count(out, "processed", row.handled());
+        count(out, "received", row.received());
+        count(out, "scheduled", row.waiting());
     }
 
-    private static final class OutboundTable extends ListedTable<Outbound> {
-        OutboundTable(Supplier<List<Outbound>> rows) {
-            super(OUTBOUND, rows, Comparator.comparing(Outbound::to, ORDER));
-        }
-
-        @Override
-        VirtualRow write(Outbound row, VirtualRow out) {
-            place(out, row.to())
-                    .set("active_connections", Wire.int64(row.open()))
-                    .set("connection_attempts", Wire.int64(row.attempts()))
-                    .set("successful_connection_attempts", Wire.int64(row.connections()))
-                    .set("using_bytes", Wire.int64(row.waiting().bytes()))
-                    .set("using_reserve_bytes", Wire.int64(0));
-            count(out, "error", row.failed());
-            count(out, "expired", row.expired());
-            count(out, "overload", row.overload());
-            count(out, "pending", row.waiting());
-            return count(out, "sent", row.sent());
-        }
+    private static void outbound(Outbound row, VirtualRow out) {
+        place(out, row.to())
+                .set("active_connections", Wire.int64(row.open()))
+                .set("connection_attempts", Wire.int64(row.attempts()))
+                .set("successful_connection_attempts", Wire.int64(row.connections()))
+                .set("using_bytes", Wire.int64(row.waiting().bytes()))
+                .set("using_reserve_bytes", Wire.int64(0));
+        count(out, "error", row.failed());
+        count(out, "expired", row.expired());
+        count(out, "overload", row.overload());
+        count(out, "pending", row.waiting());
+        count(out, "sent", row.sent());
     }
 }

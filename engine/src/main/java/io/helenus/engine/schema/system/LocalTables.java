@@ -256,19 +256,19 @@ final class LocalTables {
         return SystemSchema.table(SchemaNames.SYSTEM, name, comment, 0, SystemSchema.FLUSH_MILLIS);
     }
 
-    private static ListType list(CqlType element) {
+    static ListType list(CqlType element) {
         return new ListType(element, false);
     }
 
-    private static SetType set(CqlType element) {
+    static SetType set(CqlType element) {
         return new SetType(element, false);
     }
 
-    private static MapType map(CqlType key, CqlType value) {
+    static MapType map(CqlType key, CqlType value) {
         return new MapType(key, value, false);
     }
 
-    private static TupleType tuple(CqlType... components) {
+    static TupleType tuple(CqlType... components) {
         return new TupleType(List.of(components));
     }
 }

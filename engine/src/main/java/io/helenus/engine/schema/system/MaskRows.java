@@ -3,66 +3,48 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.ColumnSchema;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.MaskSchema;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.ElementWriter;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.TupleType;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.value.Wire;
-import io.helenus.sstable.model.ByteWriter;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 
 /// The rows of `system_schema.column_masks`.
 final class MaskRows {
     private MaskRows() {}
 
-    static void masks(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    static void masks(KeyspaceSchema keyspace, VirtualRows rows) {
         for (TableSchema shown : keyspace.tables().values()) {
-            TreeMap<String, MaskSchema> masks = new TreeMap<>(SchemaNames.BYTE_ORDER);
             for (ColumnSchema column : shown.columns()) {
                 MaskSchema mask = column.mask();
-                if (mask != null) {
-                    masks.put(column.name(), mask);
+                if (mask == null) {
+                    continue;
                 }
-            }
-            masks.forEach((column, mask) -> {
                 List<MaskSchema.Argument> arguments = mask.arguments();
-                consumer.row(
-                        new VirtualRow(table)
-                                .text("keyspace_name", keyspace.name())
-                                .text("table_name", shown.name())
-                                .text("column_name", column)
-                                .set("function_argument_nulls", nulls(arguments))
-                                .set(
-                                        "function_argument_types",
-                                        Wire.texts(
-                                                arguments.stream()
-                                                        .map(each -> each.type().cqlName())
-                                                        .toList()))
-                                .set(
-                                        "function_argument_values",
-                                        Wire.texts(arguments.stream().map(MaskRows::text).toList()))
-                                .text("function_keyspace", mask.keyspace())
-                                .text("function_name", mask.function())
-                                .values());
-            });
+                rows.add()
+                        .text("keyspace_name", keyspace.name())
+                        .text("table_name", shown.name())
+                        .text("column_name", column.name())
+                        .set(
+                                "function_argument_nulls",
+                                Wire.list(arguments, each -> Wire.bool(each.value() == null)))
+                        .set(
+                                "function_argument_types",
+                                Wire.list(arguments, each -> Wire.text(each.type().cqlName())))
+                        .set(
+                                "function_argument_values",
+                                Wire.texts(arguments.stream().map(MaskRows::text).toList()))
+                        .text("function_keyspace", mask.keyspace())
+                        .text("function_name", mask.function());
+            }
         }
-    }
-
-    private static byte[] nulls(List<MaskSchema.Argument> arguments) {
-        ByteWriter out = new ByteWriter();
-        int at = ElementWriter.beginCollection(out);
-        arguments.forEach(each -> ElementWriter.write(out, Wire.bool(each.value() == null)));
-        ElementWriter.endCollection(out, at, arguments.size());
-        return out.toArray();
+        rows.sort();
     }
 
     private static String text(MaskSchema.Argument argument) {

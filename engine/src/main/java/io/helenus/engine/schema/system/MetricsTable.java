@@ -3,13 +3,12 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
 /// `system_views.metrics`: the series of `/metrics`. Any thread.
-public final class MetricsTable extends ListedTable<MetricsTable.Row> {
-    private static final TableSchema DEFINITION =
+public final class MetricsTable {
+    public static final TableSchema SCHEMA =
             SystemSchema.view("metrics", "The metrics that this node exports to Prometheus")
                     .partitionKey("name", NativeType.TEXT)
                     .clustering("labels", NativeType.TEXT)
@@ -20,26 +19,14 @@ public final class MetricsTable extends ListedTable<MetricsTable.Row> {
     /// @param labels such as `keyspace=shop,table=items`
     public record Row(String name, String labels, String type, double value) {}
 
-    public MetricsTable(Supplier<List<Row>> rows) {
-        super(
-                DEFINITION,
-                rows,
-                Comparator.comparing((Row row) -> Wire.text(row.name()), SchemaProjection::byToken)
-                        .thenComparing(Row::labels));
+    private MetricsTable() {}
+
+    public static VirtualTable of(Supplier<List<Row>> rows) {
+        return ComputedTable.of(SCHEMA, rows, MetricsTable::write).blocking();
     }
 
-    public static TableSchema definition() {
-        return DEFINITION;
-    }
-
-    @Override
-    public boolean waitsForDisk() {
-        return true;
-    }
-
-    @Override
-    VirtualRow write(Row row, VirtualRow out) {
-        return out.text("name", row.name())
+    private static void write(Row row, VirtualRow out) {
+        out.text("name", row.name())
                 .text("labels", row.labels())
                 .text("type", row.type())
                 .set("value", Wire.float64(row.value()));

@@ -1,14 +1,12 @@
 package io.helenus.engine.schema.system;
 
-import io.helenus.engine.schema.SchemaNames;
-import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.value.Wire;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,130 +37,77 @@ public final class NodeTables {
     public static List<VirtualTable> tables(
             ClusterInfo cluster, Supplier<NodeInfo> local, Supplier<List<NodeInfo>> peers) {
         return List.of(
-                new Local(definition("local"), cluster, local),
-                new Peers(definition("peers"), peers),
-                new PeersV2(definition("peers_v2"), peers));
+                ComputedTable.of(
+                        SystemSchema.systemTable("local"),
+                        rows -> local(cluster, local.get(), rows.add())),
+                ComputedTable.of(
+                        SystemSchema.systemTable("peers"), rows -> peers(peers.get(), rows)),
+                ComputedTable.of(SystemSchema.systemTable("peers_v2"), peers, NodeTables::peerV2));
     }
 
     /// `system.prepared_statements`, with those that the node knows now.
     public static VirtualTable preparedStatements(Supplier<List<PreparedRow>> statements) {
-        return new PreparedStatements(definition("prepared_statements"), statements);
+        return ComputedTable.of(
+                SystemSchema.systemTable("prepared_statements"), statements, NodeTables::prepared);
     }
 
-    private static TableSchema definition(String name) {
-        return SystemSchema.definition(SchemaNames.SYSTEM, name);
+    /// Sets the columns that all three tables have.
+    private static VirtualRow describe(NodeInfo node, VirtualRow out) {
+        return out.text("data_center", node.datacenter())
+                .set("host_id", Wire.uuid(node.hostId()))
+                .text("rack", node.rack())
+                .text("release_version", node.releaseVersion())
+                .set("schema_version", Wire.uuidOrNull(node.schemaVersion()))
+                .set("tokens", node.tokenSet());
     }
 
-    private static List<NodeInfo> byToken(List<NodeInfo> nodes) {
-        List<NodeInfo> sorted = new ArrayList<>(nodes);
-        sorted.sort(
-                Comparator.comparing(
-                                (NodeInfo node) -> node.broadcastAddress().getAddress(),
-                                SchemaProjection::byToken)
-                        .thenComparingInt(NodeInfo::broadcastPort));
-        return sorted;
+    private static void local(ClusterInfo cluster, NodeInfo node, VirtualRow out) {
+        describe(node, out)
+                .text("key", LOCAL_KEY)
+                .text("bootstrapped", BOOTSTRAPPED)
+                .set("broadcast_address", Wire.inet(node.broadcastAddress()))
+                .set("broadcast_port", Wire.int32(node.broadcastPort()))
+                .text("cluster_name", cluster.name())
+                .text("cql_version", cluster.cqlVersion())
+                .set("gossip_generation", Wire.int32(cluster.gossipGeneration()))
+                .set("listen_address", Wire.inet(node.listenAddress()))
+                .set("listen_port", Wire.int32(node.listenPort()))
+                .text("native_protocol_version", Integer.toString(cluster.nativeProtocolVersion()))
+                .text("partitioner", cluster.partitioner())
+                .set("rpc_address", Wire.inet(node.rpcAddress()))
+                .set("rpc_port", Wire.int32(node.rpcPort()));
     }
 
-    private record Local(TableSchema schema, ClusterInfo cluster, Supplier<NodeInfo> local)
-            implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            NodeInfo node = local.get();
-            consumer.row(
-                    new VirtualRow(schema)
-                            .text("key", LOCAL_KEY)
-                            .text("bootstrapped", BOOTSTRAPPED)
-                            .set("broadcast_address", Wire.inet(node.broadcastAddress()))
-                            .set("broadcast_port", Wire.int32(node.broadcastPort()))
-                            .text("cluster_name", cluster.name())
-                            .text("cql_version", cluster.cqlVersion())
-                            .text("data_center", node.datacenter())
-                            .set("gossip_generation", Wire.int32(cluster.gossipGeneration()))
-                            .set("host_id", Wire.uuid(node.hostId()))
-                            .set("listen_address", Wire.inet(node.listenAddress()))
-                            .set("listen_port", Wire.int32(node.listenPort()))
-                            .text(
-                                    "native_protocol_version",
-                                    Integer.toString(cluster.nativeProtocolVersion()))
-                            .text("partitioner", cluster.partitioner())
-                            .text("rack", node.rack())
-                            .text("release_version", node.releaseVersion())
-                            .set("rpc_address", Wire.inet(node.rpcAddress()))
-                            .set("rpc_port", Wire.int32(node.rpcPort()))
-                            .set("schema_version", Wire.uuidOrNull(node.schemaVersion()))
-                            .set("tokens", node.tokenSet())
-                            .values());
-        }
-    }
-
-    private record Peers(TableSchema schema, Supplier<List<NodeInfo>> peers)
-            implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            byte[] last = new byte[0];
-            for (NodeInfo node : byToken(peers.get())) {
-                byte[] address = Wire.inet(node.broadcastAddress());
-                if (Arrays.equals(address, last)) {
-                    continue; // this table's key has no port: it shows one node per address
-                }
-                last = address;
-                consumer.row(
-                        new VirtualRow(schema)
-                                .set("peer", address)
-                                .text("data_center", node.datacenter())
-                                .set("host_id", Wire.uuid(node.hostId()))
-                                .set("preferred_ip", Wire.inet(node.listenAddress()))
-                                .text("rack", node.rack())
-                                .text("release_version", node.releaseVersion())
-                                .set("rpc_address", Wire.inet(node.rpcAddress()))
-                                .set("schema_version", Wire.uuidOrNull(node.schemaVersion()))
-                                .set("tokens", node.tokenSet())
-                                .values());
+    /// The key of `system.peers` has no port, so it shows the node with the lowest port of each address.
+    private static void peers(List<NodeInfo> nodes, VirtualRows rows) {
+        Set<InetAddress> shown = new HashSet<>();
+        for (NodeInfo node :
+                nodes.stream().sorted(Comparator.comparingInt(NodeInfo::broadcastPort)).toList()) {
+            if (shown.add(node.broadcastAddress())) {
+                peer(node, rows.add()).set("rpc_address", Wire.inet(node.rpcAddress()));
             }
         }
     }
 
-    private record PeersV2(TableSchema schema, Supplier<List<NodeInfo>> peers)
-            implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            for (NodeInfo node : byToken(peers.get())) {
-                consumer.row(
-                        new VirtualRow(schema)
-                                .set("peer", Wire.inet(node.broadcastAddress()))
-                                .set("peer_port", Wire.int32(node.broadcastPort()))
-                                .text("data_center", node.datacenter())
-                                .set("host_id", Wire.uuid(node.hostId()))
-                                .set("native_address", Wire.inet(node.rpcAddress()))
-                                .set("native_port", Wire.int32(node.rpcPort()))
-                                .set("preferred_ip", Wire.inet(node.listenAddress()))
-                                .set("preferred_port", Wire.int32(node.listenPort()))
-                                .text("rack", node.rack())
-                                .text("release_version", node.releaseVersion())
-                                .set("schema_version", Wire.uuidOrNull(node.schemaVersion()))
-                                .set("tokens", node.tokenSet())
-                                .values());
-            }
-        }
+    private static VirtualRow peer(NodeInfo node, VirtualRow out) {
+        return describe(node, out)
+                .set("peer", Wire.inet(node.broadcastAddress()))
+                .set("preferred_ip", Wire.inet(node.listenAddress()));
     }
 
-    private record PreparedStatements(TableSchema schema, Supplier<List<PreparedRow>> statements)
-            implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            TreeMap<byte[], PreparedRow> sorted = new TreeMap<>(SchemaProjection::byToken);
-            for (PreparedRow row : statements.get()) {
-                byte[] id = new byte[row.id().remaining()];
-                row.id().duplicate().get(id);
-                sorted.put(id, row);
-            }
-            sorted.forEach((id, row) ->
-                    consumer.row(
-                            new VirtualRow(schema)
-                                    .set("prepared_id", id)
-                                    .set("logged_keyspace", Wire.textOrNull(row.keyspace()))
-                                    .text("query_string", row.query())
-                                    .values()));
-        }
+    private static void peerV2(NodeInfo node, VirtualRow out) {
+        peer(node, out)
+                .set("peer_port", Wire.int32(node.broadcastPort()))
+                .set("native_address", Wire.inet(node.rpcAddress()))
+                .set("native_port", Wire.int32(node.rpcPort()))
+                .set("preferred_port", Wire.int32(node.listenPort()));
+    }
+
+    private static void prepared(PreparedRow row, VirtualRow out) {
+        byte[] id = new byte[row.id().remaining()];
+        row.id().duplicate().get(id);
+        out.set("prepared_id", id)
+                .text("logged_keyspace", row.keyspace())
+                .text("query_string", row.query());
     }
 }

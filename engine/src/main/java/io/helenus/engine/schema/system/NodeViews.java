@@ -11,13 +11,10 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.value.Wire;
 import java.net.InetAddress;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// `clients`, `settings`, `caches` and `thread_pools` of `system_views`, with Cassandra's columns. Values that Helenus
@@ -118,77 +115,38 @@ public final class NodeViews {
 
     public static List<VirtualTable> tables(Source source) {
         return List.of(
-                new View<>(
-                        CLIENTS,
-                        source::clients,
-                        Comparator.comparing(
-                                        (ClientRow row) -> Wire.inet(row.address()),
-                                        SchemaProjection::byToken)
-                                .thenComparingInt(ClientRow::port),
-                        NodeViews::client),
-                new View<>(
-                        SETTINGS,
-                        () -> SettingRows.of(source.settings()),
-                        Map.Entry.comparingByKey(SchemaProjection::byToken),
-                        NodeViews::setting),
-                new View<>(
-                        CACHES,
-                        source::caches,
-                        Comparator.comparing(CacheRow::name, SchemaProjection::byToken),
-                        NodeViews::cache),
-                new View<>(
-                        THREAD_POOLS,
-                        source::pools,
-                        Comparator.comparing(PoolRow::name, SchemaProjection::byToken),
-                        NodeViews::pool));
+                ComputedTable.of(CLIENTS, source::clients, NodeViews::client),
+                ComputedTable.of(
+                        SETTINGS, () -> SettingRows.of(source.settings()), NodeViews::setting),
+                ComputedTable.of(CACHES, source::caches, NodeViews::cache),
+                ComputedTable.of(THREAD_POOLS, source::pools, NodeViews::pool));
     }
 
-    /// A table of rows that are there all at once.
-    private record View<T>(
-            TableSchema schema,
-            Supplier<List<T>> rows,
-            Comparator<? super T> order,
-            Projection<T> projection)
-            implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            List<T> sorted = new ArrayList<>(rows.get());
-            sorted.sort(order);
-            for (T row : sorted) {
-                consumer.row(projection.of(row, new VirtualRow(schema)).values());
-            }
-        }
-    }
-
-    private interface Projection<T> {
-        VirtualRow of(T row, VirtualRow out);
-    }
-
-    private static VirtualRow client(ClientRow client, VirtualRow out) {
-        return out.set("address", Wire.inet(client.address()))
+    private static void client(ClientRow client, VirtualRow out) {
+        out.set("address", Wire.inet(client.address()))
                 .set("port", Wire.int32(client.port()))
                 .set("client_options", Wire.textMap(new TreeMap<>(client.options())))
                 .text("connection_stage", client.stage())
-                .set("driver_name", Wire.textOrNull(client.driverName()))
-                .set("driver_version", Wire.textOrNull(client.driverVersion()))
+                .text("driver_name", client.driverName())
+                .text("driver_version", client.driverVersion())
                 .text("hostname", client.address().getHostAddress())
-                .set("keyspace_name", Wire.textOrNull(client.keyspace()))
+                .text("keyspace_name", client.keyspace())
                 .set("protocol_version", Wire.int32(client.protocolVersion()))
                 .set("request_count", Wire.int64(client.requests()))
-                .set("ssl_cipher_suite", Wire.textOrNull(client.tlsCipherSuite()))
+                .text("ssl_cipher_suite", client.tlsCipherSuite())
                 .set("ssl_enabled", Wire.bool(client.tlsProtocol() != null))
-                .set("ssl_protocol", Wire.textOrNull(client.tlsProtocol()))
+                .text("ssl_protocol", client.tlsProtocol())
                 .text("username", Objects.requireNonNullElse(client.role(), ANONYMOUS));
     }
 
-    private static VirtualRow setting(Map.Entry<String, String> setting, VirtualRow out) {
-        return out.text("name", setting.getKey()).text("value", setting.getValue());
+    private static void setting(Map.Entry<String, String> setting, VirtualRow out) {
+        out.text("name", setting.getKey()).text("value", setting.getValue());
     }
 
-    private static VirtualRow cache(CacheRow cache, VirtualRow out) {
+    private static void cache(CacheRow cache, VirtualRow out) {
         double ratio =
                 (double) cache.hits() / cache.requests(); // of none it is NaN, as in Cassandra
-        return out.text("name", cache.name())
+        out.text("name", cache.name())
                 .set("capacity_bytes", Wire.int64(cache.bytesMax()))
                 .set("entry_count", Wire.int32(Math.clamp(cache.entries(), 0, Integer.MAX_VALUE)))
                 .set("hit_count", Wire.int64(cache.hits()))
@@ -197,8 +155,8 @@ public final class NodeViews {
                 .set("size_bytes", Wire.int64(cache.bytes()));
     }
 
-    private static VirtualRow pool(PoolRow pool, VirtualRow out) {
-        return out.text("name", pool.name())
+    private static void pool(PoolRow pool, VirtualRow out) {
+        out.text("name", pool.name())
                 .set("active_tasks", Wire.int32(pool.active()))
                 .set("active_tasks_limit", Wire.int32(pool.activeMax()))
                 .set("completed_tasks", Wire.int64(pool.completed()))

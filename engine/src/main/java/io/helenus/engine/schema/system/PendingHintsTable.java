@@ -4,17 +4,16 @@ import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
 import java.net.InetAddress;
-import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// `system_views.pending_hints`: what `nodetool listpendinghints` shows.
-public final class PendingHintsTable extends ListedTable<PendingHintsTable.Row> {
+public final class PendingHintsTable {
     private static final String UNKNOWN = "Unknown";
 
-    private static final TableSchema SCHEMA =
+    public static final TableSchema SCHEMA =
             SystemSchema.view("pending_hints", "Pending hints that this node has for other nodes")
                     .partitionKey("host_id", NativeType.UUID)
                     .regular("address", NativeType.INET)
@@ -27,9 +26,6 @@ public final class PendingHintsTable extends ListedTable<PendingHintsTable.Row> 
                     .regular("status", NativeType.TEXT)
                     .build();
 
-    private static final Comparator<Row> ORDER =
-            Comparator.comparing(row -> Wire.uuid(row.host()), SchemaProjection::byToken);
-
     /// What is kept for a host.
     ///
     /// @param place null if it is not in the cluster any more
@@ -40,16 +36,13 @@ public final class PendingHintsTable extends ListedTable<PendingHintsTable.Row> 
     public record Place(
             InetAddress address, int port, String dataCenter, String rack, boolean up) {}
 
-    public PendingHintsTable(Supplier<List<Row>> hints) {
-        super(SCHEMA, hints, ORDER);
+    private PendingHintsTable() {}
+
+    public static VirtualTable of(Supplier<List<Row>> hints) {
+        return ComputedTable.of(SCHEMA, hints, PendingHintsTable::write);
     }
 
-    public static TableSchema definition() {
-        return SCHEMA;
-    }
-
-    @Override
-    VirtualRow write(Row row, VirtualRow out) {
+    private static void write(Row row, VirtualRow out) {
         Place place = row.place();
         out.set("host_id", Wire.uuid(row.host()))
                 .text("dc", place == null ? UNKNOWN : place.dataCenter())
@@ -61,6 +54,5 @@ public final class PendingHintsTable extends ListedTable<PendingHintsTable.Row> 
         if (place != null) {
             out.set("address", Wire.inet(place.address())).set("port", Wire.int32(place.port()));
         }
-        return out;
     }
 }

@@ -2,12 +2,11 @@ package io.helenus.engine.schema.system;
 
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
 /// `system_views.system_properties`: the JVM and operating system properties that monitoring tools query.
-public final class PropertiesTable extends ListedTable<PropertiesTable.Property> {
+public final class PropertiesTable {
     /// Those that are shown. Others may hold secrets, and every client can read them.
     public static final List<String> NAMES =
             List.of(
@@ -18,7 +17,7 @@ public final class PropertiesTable extends ListedTable<PropertiesTable.Property>
                     "os.arch",
                     "os.name");
 
-    private static final TableSchema SCHEMA =
+    public static final TableSchema SCHEMA =
             SystemSchema.view("system_properties", "Cassandra relevant system properties")
                     .partitionKey("name", NativeType.TEXT)
                     .regular("value", NativeType.TEXT)
@@ -27,16 +26,13 @@ public final class PropertiesTable extends ListedTable<PropertiesTable.Property>
     /// One of them.
     public record Property(String name, String value) {}
 
-    public PropertiesTable(Supplier<List<Property>> properties) {
-        super(SCHEMA, properties, Comparator.comparing(Property::name, SchemaProjection::byToken));
+    private PropertiesTable() {}
+
+    public static VirtualTable of(Supplier<List<Property>> properties) {
+        return ComputedTable.of(SCHEMA, properties, PropertiesTable::write);
     }
 
-    public static TableSchema definition() {
-        return SCHEMA;
-    }
-
-    @Override
-    VirtualRow write(Property property, VirtualRow out) {
-        return out.text("name", property.name()).text("value", property.value());
+    private static void write(Property property, VirtualRow out) {
+        out.text("name", property.name()).text("value", property.value());
     }
 }

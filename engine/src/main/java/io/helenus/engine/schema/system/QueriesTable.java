@@ -3,14 +3,13 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
 /// `system_views.queries`: the running client requests. Cassandra has a row for each thread; in Helenus a request has
 /// no thread of its own, and is identified by its sender.
-public final class QueriesTable extends ListedTable<QueriesTable.Row> {
-    private static final TableSchema SCHEMA =
+public final class QueriesTable {
+    public static final TableSchema SCHEMA =
             SystemSchema.view("queries", "Lists currently running queries")
                     .partitionKey("thread_id", NativeType.TEXT)
                     .regular("queued_micros", NativeType.BIGINT)
@@ -23,23 +22,15 @@ public final class QueriesTable extends ListedTable<QueriesTable.Row> {
     /// @param id of no other that runs
     public record Row(String id, long queuedMicros, long runningMicros, String task) {}
 
+    private QueriesTable() {}
+
     /// @param requests waits for the event loops
-    public QueriesTable(Supplier<List<Row>> requests) {
-        super(SCHEMA, requests, Comparator.comparing(Row::id, SchemaProjection::byToken));
+    public static VirtualTable of(Supplier<List<Row>> requests) {
+        return ComputedTable.of(SCHEMA, requests, QueriesTable::write).blocking();
     }
 
-    public static TableSchema definition() {
-        return SCHEMA;
-    }
-
-    @Override
-    public boolean waitsForDisk() {
-        return true;
-    }
-
-    @Override
-    VirtualRow write(Row row, VirtualRow out) {
-        return out.text("thread_id", row.id())
+    private static void write(Row row, VirtualRow out) {
+        out.text("thread_id", row.id())
                 .set("queued_micros", Wire.int64(row.queuedMicros()))
                 .set("running_micros", Wire.int64(row.runningMicros()))
                 .text("task", row.task());

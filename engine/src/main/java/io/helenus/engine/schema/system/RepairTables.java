@@ -3,7 +3,6 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -78,7 +77,9 @@ public final class RepairTables {
 
     public static List<VirtualTable> tables(
             Supplier<List<Status>> statuses, Supplier<List<Job>> jobs) {
-        return List.of(new StatusTable(statuses), new HistoryTable(jobs));
+        return List.of(
+                ComputedTable.of(STATUS, statuses, RepairTables::status),
+                ComputedTable.of(HISTORY, jobs, RepairTables::job));
     }
 
     private static void setTime(VirtualRow out, String column, long millis) {
@@ -87,53 +88,30 @@ public final class RepairTables {
         }
     }
 
-    private static final class StatusTable extends ListedTable<Status> {
-        StatusTable(Supplier<List<Status>> rows) {
-            super(
-                    STATUS,
-                    rows,
-                    Comparator.comparing(
-                                    (Status row) -> Wire.text(row.keyspace()),
-                                    SchemaProjection::byToken)
-                            .thenComparing(Status::table));
-        }
-
-        @Override
-        VirtualRow write(Status row, VirtualRow out) {
-            setTime(out, "verified_at", row.verifiedAtMillis());
-            setTime(out, "fully_compared_at", row.fullAtMillis());
-            return out.text("keyspace_name", row.keyspace())
-                    .text("table_name", row.table())
-                    .text("down_replicas", String.join(",", row.downReplicas()))
-                    .set("has_other_replicas", Wire.bool(row.hasOtherReplicas()))
-                    .set("purge_held_back", Wire.bool(row.isPurgeHeldBack()))
-                    .text("tombstone_gc", row.tombstoneGc())
-                    .set("verified_fraction", Wire.float64(row.verifiedFraction()));
-        }
+    private static void status(Status row, VirtualRow out) {
+        setTime(out, "verified_at", row.verifiedAtMillis());
+        setTime(out, "fully_compared_at", row.fullAtMillis());
+        out.text("keyspace_name", row.keyspace())
+                .text("table_name", row.table())
+                .text("down_replicas", String.join(",", row.downReplicas()))
+                .set("has_other_replicas", Wire.bool(row.hasOtherReplicas()))
+                .set("purge_held_back", Wire.bool(row.isPurgeHeldBack()))
+                .text("tombstone_gc", row.tombstoneGc())
+                .set("verified_fraction", Wire.float64(row.verifiedFraction()));
     }
 
-    private static final class HistoryTable extends ListedTable<Job> {
-        HistoryTable(Supplier<List<Job>> rows) {
-            super(
-                    HISTORY,
-                    rows,
-                    Comparator.comparing(row -> Wire.int64(row.id()), SchemaProjection::byToken));
-        }
-
-        @Override
-        VirtualRow write(Job row, VirtualRow out) {
-            setTime(out, "started_at", row.startedAtMillis());
-            setTime(out, "ended_at", row.endedAtMillis());
-            return out.set("id", Wire.int64(row.id()))
-                    .set("bytes_read", Wire.int64(row.bytesRead()))
-                    .set("bytes_sent", Wire.int64(row.bytesSent()))
-                    .text("message", row.message())
-                    .set("rows_differed", Wire.int64(row.rows()))
-                    .set("segments", Wire.int64(row.segments()))
-                    .set("segments_done", Wire.int64(row.segmentsDone()))
-                    .text("started_by", row.trigger())
-                    .text("state", row.state())
-                    .text("table_names", String.join(",", row.tables()));
-        }
+    private static void job(Job row, VirtualRow out) {
+        setTime(out, "started_at", row.startedAtMillis());
+        setTime(out, "ended_at", row.endedAtMillis());
+        out.set("id", Wire.int64(row.id()))
+                .set("bytes_read", Wire.int64(row.bytesRead()))
+                .set("bytes_sent", Wire.int64(row.bytesSent()))
+                .text("message", row.message())
+                .set("rows_differed", Wire.int64(row.rows()))
+                .set("segments", Wire.int64(row.segments()))
+                .set("segments_done", Wire.int64(row.segmentsDone()))
+                .text("started_by", row.trigger())
+                .text("state", row.state())
+                .text("table_names", String.join(",", row.tables()));
     }
 }

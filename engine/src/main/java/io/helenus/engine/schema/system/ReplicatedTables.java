@@ -1,5 +1,8 @@
 package io.helenus.engine.schema.system;
 
+import static io.helenus.engine.schema.system.LocalTables.map;
+import static io.helenus.engine.schema.system.LocalTables.set;
+import static io.helenus.engine.schema.system.LocalTables.tuple;
 import static io.helenus.engine.types.NativeType.BLOB;
 import static io.helenus.engine.types.NativeType.BOOLEAN;
 import static io.helenus.engine.types.NativeType.INET;
@@ -13,10 +16,6 @@ import static io.helenus.engine.types.NativeType.UUID;
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.CompactionParams;
-import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.MapType;
-import io.helenus.engine.types.SetType;
-import io.helenus.engine.types.TupleType;
 import java.util.List;
 import java.util.Map;
 
@@ -163,17 +162,5 @@ final class ReplicatedTables {
 
     private static TableSchema.Builder traces(String name, String comment) {
         return SystemSchema.table(SchemaNames.SYSTEM_TRACES, name, comment, 0, 0);
-    }
-
-    private static SetType set(CqlType element) {
-        return new SetType(element, false);
-    }
-
-    private static MapType map(CqlType key, CqlType value) {
-        return new MapType(key, value, false);
-    }
-
-    private static TupleType tuple(CqlType... components) {
-        return new TupleType(List.of(components));
     }
 }

@@ -1,12 +1,10 @@
 package io.helenus.engine.schema.system;
 
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableRestore;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -67,72 +65,34 @@ public final class RestoreTables {
     /// @param windows may block
     public static List<VirtualTable> tables(
             Supplier<List<Window>> windows, Supplier<List<Restore>> restores) {
-        return List.of(new WindowsTable(windows), new RestoresTable(restores));
+        return List.of(
+                ComputedTable.of(WINDOWS, windows, RestoreTables::window).blocking(),
+                ComputedTable.of(RESTORES, restores, RestoreTables::restore));
     }
 
-    private static byte @Nullable [] timestamp(@Nullable Instant time) {
-        return time == null ? null : Wire.int64(time.toEpochMilli());
+    private static void window(Window row, VirtualRow out) {
+
+        out.text("keyspace_name", row.keyspace())
+                .text("table_name", row.table())
+                .time("earliest", row.earliest())
+                .set("table_id", Wire.uuid(row.tableId()))
+                .set("cluster_id", Wire.uuid(row.clusterId()))
+                .time("dropped_at", row.droppedAt())
+                .text("gap_cause", row.gapCause())
+                .time("latest", row.latest());
     }
 
-    private static final class WindowsTable extends ListedTable<Window> {
-        WindowsTable(Supplier<List<Window>> rows) {
-            super(
-                    WINDOWS,
-                    rows,
-                    Comparator.comparing(
-                                    (Window row) -> Wire.text(row.keyspace()),
-                                    SchemaProjection::byToken)
-                            .thenComparing(Window::table, SchemaNames.BYTE_ORDER)
-                            .thenComparing(Window::earliest)
-                            .thenComparing(
-                                    row -> Wire.uuid(row.tableId()), NativeType.UUID::compare)
-                            .thenComparing(
-                                    row -> Wire.uuid(row.clusterId()), NativeType.UUID::compare));
-        }
-
-        @Override
-        public boolean waitsForDisk() {
-            return true;
-        }
-
-        @Override
-        VirtualRow write(Window row, VirtualRow out) {
-            String cause = row.gapCause();
-            return out.text("keyspace_name", row.keyspace())
-                    .text("table_name", row.table())
-                    .set("earliest", timestamp(row.earliest()))
-                    .set("table_id", Wire.uuid(row.tableId()))
-                    .set("cluster_id", Wire.uuid(row.clusterId()))
-                    .set("dropped_at", timestamp(row.droppedAt()))
-                    .set("gap_cause", cause == null ? null : Wire.text(cause))
-                    .set("latest", timestamp(row.latest()));
-        }
-    }
-
-    private static final class RestoresTable extends ListedTable<Restore> {
-        RestoresTable(Supplier<List<Restore>> rows) {
-            super(
-                    RESTORES,
-                    rows,
-                    Comparator.comparing(
-                                    (Restore row) -> Wire.text(row.keyspace()),
-                                    SchemaProjection::byToken)
-                            .thenComparing(Restore::table, SchemaNames.BYTE_ORDER));
-        }
-
-        @Override
-        VirtualRow write(Restore row, VirtualRow out) {
-            TableRestore state = row.state();
-            return out.text("keyspace_name", row.keyspace())
-                    .text("table_name", row.table())
-                    .set("bytes_restored", Wire.int64(state.checkpoint().bytes()))
-                    .set("bytes_total", Wire.int64(state.checkpoint().totalBytes()))
-                    .set("coordinator", Wire.uuid(state.coordinator()))
-                    .text("message", state.message())
-                    .set("restore_timestamp", timestamp(state.source().moment()))
-                    .text("source_table", state.source().name())
-                    .set("started_at", timestamp(state.startedAt()))
-                    .text("status", state.status().name().toLowerCase(Locale.ROOT));
-        }
+    private static void restore(Restore row, VirtualRow out) {
+        TableRestore state = row.state();
+        out.text("keyspace_name", row.keyspace())
+                .text("table_name", row.table())
+                .set("bytes_restored", Wire.int64(state.checkpoint().bytes()))
+                .set("bytes_total", Wire.int64(state.checkpoint().totalBytes()))
+                .set("coordinator", Wire.uuid(state.coordinator()))
+                .text("message", state.message())
+                .time("restore_timestamp", state.source().moment())
+                .text("source_table", state.source().name())
+                .time("started_at", state.startedAt())
+                .text("status", state.status().name().toLowerCase(Locale.ROOT));
     }
 }

@@ -34,10 +34,10 @@ import java.util.function.Supplier;
 final class SchemaProjection {
     private static final long MICROS_PER_MILLI = 1000;
 
-    /// What one table shows of one keyspace.
+    /// Adds one keyspace's rows, in clustering order.
     @FunctionalInterface
     private interface KeyspaceRows {
-        void rows(TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer);
+        void rows(KeyspaceSchema keyspace, VirtualRows rows);
     }
 
     private record Projection(
@@ -55,7 +55,11 @@ final class SchemaProjection {
                     Comparator.comparing(
                             KeyspaceSchema::name,
                             isByName ? SchemaNames.BYTE_ORDER : SchemaProjection::byToken));
-            keyspaces.forEach(keyspace -> rows.rows(schema, keyspace, consumer));
+            for (KeyspaceSchema keyspace : keyspaces) {
+                VirtualRows partition = new VirtualRows(schema);
+                rows.rows(keyspace, partition);
+                partition.sendTo(consumer);
+            }
         }
     }
 
@@ -98,62 +102,53 @@ final class SchemaProjection {
         return new Projection(table, current, KeyspaceSchema::isVirtual, rows);
     }
 
-    private static void keyspaceRow(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
-        consumer.row(
-                new VirtualRow(table)
-                        .text("keyspace_name", keyspace.name())
-                        .set("durable_writes", Wire.bool(keyspace.durableWrites()))
-                        .set("replication", Wire.textMap(keyspace.replication().asMap()))
-                        .values());
+    private static void keyspaceRow(KeyspaceSchema keyspace, VirtualRows rows) {
+        rows.add()
+                .text("keyspace_name", keyspace.name())
+                .set("durable_writes", Wire.bool(keyspace.durableWrites()))
+                .set("replication", Wire.textMap(keyspace.replication().asMap()));
     }
 
-    private static void virtualKeyspaceRow(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
-        consumer.row(new VirtualRow(table).text("keyspace_name", keyspace.name()).values());
+    private static void virtualKeyspaceRow(KeyspaceSchema keyspace, VirtualRows rows) {
+        rows.add().text("keyspace_name", keyspace.name());
     }
 
-    private static void virtualTableRows(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    private static void virtualTableRows(KeyspaceSchema keyspace, VirtualRows rows) {
         for (TableSchema shown : keyspace.tables().values()) {
-            consumer.row(
-                    new VirtualRow(table)
-                            .text("keyspace_name", keyspace.name())
-                            .text("table_name", shown.name())
-                            .text("comment", shown.options().comment())
-                            .values());
+            rows.add()
+                    .text("keyspace_name", keyspace.name())
+                    .text("table_name", shown.name())
+                    .text("comment", shown.options().comment());
         }
     }
 
-    private static void tableRows(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    private static void tableRows(KeyspaceSchema keyspace, VirtualRows rows) {
         for (TableSchema shown : keyspace.tables().values()) {
             if (!shown.isView()) {
-                VirtualRow row = new VirtualRow(table).text("table_name", shown.name());
+                VirtualRow row = rows.add().text("table_name", shown.name());
                 row.set("flags", Wire.texts(flags(shown)));
-                consumer.row(withOptions(row, shown).values());
+                setOptions(row, shown);
             }
         }
     }
 
-    private static void viewRows(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    private static void viewRows(KeyspaceSchema keyspace, VirtualRows rows) {
         for (TableSchema shown : keyspace.tables().values()) {
             ViewSchema view = shown.view();
             TableSchema base = view == null ? null : keyspace.table(view.baseName());
             if (view != null && base != null) {
-                VirtualRow row = new VirtualRow(table).text("view_name", shown.name());
+                VirtualRow row = rows.add().text("view_name", shown.name());
                 row.set("base_table_id", Wire.uuid(base.id()))
                         .text("base_table_name", base.name())
                         .set("include_all_columns", Wire.bool(view.includesAllColumns()))
                         .text("where_clause", view.whereClause(base));
-                consumer.row(withOptions(row, shown).values());
+                setOptions(row, shown);
             }
         }
     }
 
     /// Columns that are null where the option has its default are so in Cassandra.
-    private static VirtualRow withOptions(VirtualRow row, TableSchema shown) {
+    private static void setOptions(VirtualRow row, TableSchema shown) {
         TableOptions options = shown.options();
         row.text("keyspace_name", shown.keyspace())
                 .set("id", Wire.uuid(shown.id()))
@@ -180,7 +175,6 @@ final class SchemaProjection {
         if (!options.incrementalBackups()) {
             row.set("incremental_backups", Wire.bool(false));
         }
-        return row;
     }
 
     /// The options that Cassandra 5.0 has no column for, and that change how clients use the table. The values are UTF-8.
@@ -218,23 +212,20 @@ final class SchemaProjection {
         return flags;
     }
 
-    private static void columnRows(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    private static void columnRows(KeyspaceSchema keyspace, VirtualRows rows) {
         for (TableSchema shown : keyspace.tables().values()) {
             TreeMap<String, ColumnSchema> columns = new TreeMap<>(SchemaNames.BYTE_ORDER);
             shown.columns().forEach(column -> columns.put(column.name(), column));
             for (ColumnSchema column : columns.values()) {
-                consumer.row(
-                        new VirtualRow(table)
-                                .text("keyspace_name", keyspace.name())
-                                .text("table_name", shown.name())
-                                .text("column_name", column.name())
-                                .text("clustering_order", order(column))
-                                .set("column_name_bytes", Wire.text(column.name()))
-                                .text("kind", column.kind().schemaName())
-                                .set("position", Wire.int32(column.position()))
-                                .text("type", column.type().cqlName())
-                                .values());
+                rows.add()
+                        .text("keyspace_name", keyspace.name())
+                        .text("table_name", shown.name())
+                        .text("column_name", column.name())
+                        .text("clustering_order", order(column))
+                        .set("column_name_bytes", Wire.text(column.name()))
+                        .text("kind", column.kind().schemaName())
+                        .set("position", Wire.int32(column.position()))
+                        .text("type", column.type().cqlName());
             }
         }
     }
@@ -246,61 +237,49 @@ final class SchemaProjection {
         return column.descending() ? "desc" : "asc";
     }
 
-    private static void droppedColumnRows(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    private static void droppedColumnRows(KeyspaceSchema keyspace, VirtualRows rows) {
         for (TableSchema shown : keyspace.tables().values()) {
             TreeMap<String, DroppedColumn> dropped = new TreeMap<>(SchemaNames.BYTE_ORDER);
             dropped.putAll(shown.dropped());
             for (DroppedColumn column : dropped.values()) {
                 long millis = Math.floorDiv(column.droppedMicros(), MICROS_PER_MILLI);
-                consumer.row(
-                        new VirtualRow(table)
-                                .text("keyspace_name", keyspace.name())
-                                .text("table_name", shown.name())
-                                .text("column_name", column.name())
-                                .set("dropped_time", Wire.int64(millis))
-                                .text("kind", column.kind().schemaName())
-                                .text("type", column.type().cqlName())
-                                .values());
+                rows.add()
+                        .text("keyspace_name", keyspace.name())
+                        .text("table_name", shown.name())
+                        .text("column_name", column.name())
+                        .set("dropped_time", Wire.int64(millis))
+                        .text("kind", column.kind().schemaName())
+                        .text("type", column.type().cqlName());
             }
         }
     }
 
-    private static void indexRows(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    private static void indexRows(KeyspaceSchema keyspace, VirtualRows rows) {
         for (TableSchema shown : keyspace.tables().values()) {
             TreeMap<String, IndexSchema> indexes = new TreeMap<>(SchemaNames.BYTE_ORDER);
             indexes.putAll(shown.indexes());
             for (IndexSchema index : indexes.values()) {
                 TreeMap<String, String> options = new TreeMap<>(index.options());
                 options.put(IndexTarget.OPTION, index.target());
-                consumer.row(
-                        new VirtualRow(table)
-                                .text("keyspace_name", keyspace.name())
-                                .text("table_name", shown.name())
-                                .text("index_name", index.name())
-                                .text("kind", index.kind().name())
-                                .set("options", Wire.textMap(options))
-                                .values());
+                rows.add()
+                        .text("keyspace_name", keyspace.name())
+                        .text("table_name", shown.name())
+                        .text("index_name", index.name())
+                        .text("kind", index.kind().name())
+                        .set("options", Wire.textMap(options));
             }
         }
     }
 
-    private static void typeRows(
-            TableSchema table, KeyspaceSchema keyspace, VirtualTable.RowConsumer consumer) {
+    private static void typeRows(KeyspaceSchema keyspace, VirtualRows rows) {
         for (UserType type : keyspace.types().values()) {
-            consumer.row(
-                    new VirtualRow(table)
-                            .text("keyspace_name", keyspace.name())
-                            .text("type_name", type.name())
-                            .set("field_names", Wire.texts(type.fieldNames()))
-                            .set(
-                                    "field_types",
-                                    Wire.texts(
-                                            type.fieldTypes().stream()
-                                                    .map(CqlType::cqlName)
-                                                    .toList()))
-                            .values());
+            rows.add()
+                    .text("keyspace_name", keyspace.name())
+                    .text("type_name", type.name())
+                    .set("field_names", Wire.texts(type.fieldNames()))
+                    .set(
+                            "field_types",
+                            Wire.texts(type.fieldTypes().stream().map(CqlType::cqlName).toList()));
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.helenus.engine.schema.system;
 
+import static io.helenus.engine.schema.system.LocalTables.list;
+import static io.helenus.engine.schema.system.LocalTables.map;
+import static io.helenus.engine.schema.system.LocalTables.set;
 import static io.helenus.engine.types.NativeType.BLOB;
 import static io.helenus.engine.types.NativeType.BOOLEAN;
 import static io.helenus.engine.types.NativeType.DOUBLE;
@@ -10,10 +13,6 @@ import static io.helenus.engine.types.NativeType.UUID;
 
 import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.TableSchema;
-import io.helenus.engine.types.CqlType;
-import io.helenus.engine.types.ListType;
-import io.helenus.engine.types.MapType;
-import io.helenus.engine.types.SetType;
 import java.util.List;
 
 /// Definitions of the tables that show the schema. They are computed, never stored.
@@ -43,16 +42,7 @@ final class SchemaTables {
                         .regular("function_keyspace", TEXT)
                         .regular("function_name", TEXT)
                         .build(),
-                schema("columns", "column definitions")
-                        .partitionKey("keyspace_name", TEXT)
-                        .clustering("table_name", TEXT)
-                        .clustering("column_name", TEXT)
-                        .regular("clustering_order", TEXT)
-                        .regular("column_name_bytes", BLOB)
-                        .regular("kind", TEXT)
-                        .regular("position", INT)
-                        .regular("type", TEXT)
-                        .build(),
+                columns(schema("columns", "column definitions")),
                 schema("dropped_columns", "dropped column registry")
                         .partitionKey("keyspace_name", TEXT)
                         .clustering("table_name", TEXT)
@@ -100,61 +90,15 @@ final class SchemaTables {
     /// `system_schema.tables` and `views`, which show all table options.
     static List<TableSchema> wideSchemaTables() {
         return List.of(
-                schema("tables", "table definitions")
-                        .partitionKey("keyspace_name", TEXT)
+                withOptions("tables", "table definitions")
                         .clustering("table_name", TEXT)
-                        .regular("additional_write_policy", TEXT)
-                        .regular("allow_auto_snapshot", BOOLEAN)
-                        .regular("bloom_filter_fp_chance", DOUBLE)
-                        .regular("caching", map(TEXT, TEXT).freeze())
-                        .regular("cdc", BOOLEAN)
-                        .regular("comment", TEXT)
-                        .regular("compaction", map(TEXT, TEXT).freeze())
-                        .regular("compression", map(TEXT, TEXT).freeze())
-                        .regular("crc_check_chance", DOUBLE)
-                        .regular("dclocal_read_repair_chance", DOUBLE)
-                        .regular("default_time_to_live", INT)
-                        .regular("extensions", map(TEXT, BLOB).freeze())
                         .regular("flags", set(TEXT).freeze())
-                        .regular("gc_grace_seconds", INT)
-                        .regular("id", UUID)
-                        .regular("incremental_backups", BOOLEAN)
-                        .regular("max_index_interval", INT)
-                        .regular("memtable", TEXT)
-                        .regular("memtable_flush_period_in_ms", INT)
-                        .regular("min_index_interval", INT)
-                        .regular("read_repair", TEXT)
-                        .regular("read_repair_chance", DOUBLE)
-                        .regular("speculative_retry", TEXT)
                         .build(),
-                schema("views", "view definitions")
-                        .partitionKey("keyspace_name", TEXT)
+                withOptions("views", "view definitions")
                         .clustering("view_name", TEXT)
-                        .regular("additional_write_policy", TEXT)
-                        .regular("allow_auto_snapshot", BOOLEAN)
                         .regular("base_table_id", UUID)
                         .regular("base_table_name", TEXT)
-                        .regular("bloom_filter_fp_chance", DOUBLE)
-                        .regular("caching", map(TEXT, TEXT).freeze())
-                        .regular("cdc", BOOLEAN)
-                        .regular("comment", TEXT)
-                        .regular("compaction", map(TEXT, TEXT).freeze())
-                        .regular("compression", map(TEXT, TEXT).freeze())
-                        .regular("crc_check_chance", DOUBLE)
-                        .regular("dclocal_read_repair_chance", DOUBLE)
-                        .regular("default_time_to_live", INT)
-                        .regular("extensions", map(TEXT, BLOB).freeze())
-                        .regular("gc_grace_seconds", INT)
-                        .regular("id", UUID)
                         .regular("include_all_columns", BOOLEAN)
-                        .regular("incremental_backups", BOOLEAN)
-                        .regular("max_index_interval", INT)
-                        .regular("memtable", TEXT)
-                        .regular("memtable_flush_period_in_ms", INT)
-                        .regular("min_index_interval", INT)
-                        .regular("read_repair", TEXT)
-                        .regular("read_repair_chance", DOUBLE)
-                        .regular("speculative_retry", TEXT)
                         .regular("where_clause", TEXT)
                         .build());
     }
@@ -162,16 +106,7 @@ final class SchemaTables {
     /// `system_virtual_schema`.
     static List<TableSchema> virtualTables() {
         return List.of(
-                virtual("columns", "virtual column definitions")
-                        .partitionKey("keyspace_name", TEXT)
-                        .clustering("table_name", TEXT)
-                        .clustering("column_name", TEXT)
-                        .regular("clustering_order", TEXT)
-                        .regular("column_name_bytes", BLOB)
-                        .regular("kind", TEXT)
-                        .regular("position", INT)
-                        .regular("type", TEXT)
-                        .build(),
+                columns(virtual("columns", "virtual column definitions")),
                 virtual("keyspaces", "virtual keyspace definitions")
                         .partitionKey("keyspace_name", TEXT)
                         .build(),
@@ -195,15 +130,42 @@ final class SchemaTables {
         return SystemSchema.table(SchemaNames.SYSTEM_VIRTUAL_SCHEMA, name, comment, 0, 0).virtual();
     }
 
-    private static ListType list(CqlType element) {
-        return new ListType(element, false);
+    private static TableSchema.Builder withOptions(String name, String comment) {
+        return schema(name, comment)
+                .partitionKey("keyspace_name", TEXT)
+                .regular("additional_write_policy", TEXT)
+                .regular("allow_auto_snapshot", BOOLEAN)
+                .regular("bloom_filter_fp_chance", DOUBLE)
+                .regular("caching", map(TEXT, TEXT).freeze())
+                .regular("cdc", BOOLEAN)
+                .regular("comment", TEXT)
+                .regular("compaction", map(TEXT, TEXT).freeze())
+                .regular("compression", map(TEXT, TEXT).freeze())
+                .regular("crc_check_chance", DOUBLE)
+                .regular("dclocal_read_repair_chance", DOUBLE)
+                .regular("default_time_to_live", INT)
+                .regular("extensions", map(TEXT, BLOB).freeze())
+                .regular("gc_grace_seconds", INT)
+                .regular("id", UUID)
+                .regular("incremental_backups", BOOLEAN)
+                .regular("max_index_interval", INT)
+                .regular("memtable", TEXT)
+                .regular("memtable_flush_period_in_ms", INT)
+                .regular("min_index_interval", INT)
+                .regular("read_repair", TEXT)
+                .regular("read_repair_chance", DOUBLE)
+                .regular("speculative_retry", TEXT);
     }
 
-    private static SetType set(CqlType element) {
-        return new SetType(element, false);
-    }
-
-    private static MapType map(CqlType key, CqlType value) {
-        return new MapType(key, value, false);
+    private static TableSchema columns(TableSchema.Builder table) {
+        return table.partitionKey("keyspace_name", TEXT)
+                .clustering("table_name", TEXT)
+                .clustering("column_name", TEXT)
+                .regular("clustering_order", TEXT)
+                .regular("column_name_bytes", BLOB)
+                .regular("kind", TEXT)
+                .regular("position", INT)
+                .regular("type", TEXT)
+                .build();
     }
 }

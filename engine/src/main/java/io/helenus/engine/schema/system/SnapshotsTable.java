@@ -3,14 +3,13 @@ package io.helenus.engine.schema.system;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.value.Wire;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// `system_views.snapshots`: what `nodetool listsnapshots` shows, read from disk for each query.
-public final class SnapshotsTable extends ListedTable<SnapshotsTable.Row> {
-    private static final TableSchema SCHEMA =
+public final class SnapshotsTable {
+    public static final TableSchema SCHEMA =
             SystemSchema.view("snapshots", "available snapshots")
                     .partitionKey("name", NativeType.TEXT)
                     .clustering("keyspace_name", NativeType.TEXT)
@@ -21,11 +20,6 @@ public final class SnapshotsTable extends ListedTable<SnapshotsTable.Row> {
                     .regular("size_on_disk", NativeType.BIGINT)
                     .regular("true_size", NativeType.BIGINT)
                     .build();
-
-    private static final Comparator<Row> ORDER =
-            Comparator.comparing(Row::name, SchemaProjection::byToken)
-                    .thenComparing(Row::keyspace)
-                    .thenComparing(Row::table);
 
     /// A snapshot of one table.
     ///
@@ -41,23 +35,15 @@ public final class SnapshotsTable extends ListedTable<SnapshotsTable.Row> {
             long bytes,
             long ownBytes) {}
 
+    private SnapshotsTable() {}
+
     /// @param snapshots does I/O
-    public SnapshotsTable(Supplier<List<Row>> snapshots) {
-        super(SCHEMA, snapshots, ORDER);
+    public static VirtualTable of(Supplier<List<Row>> snapshots) {
+        return ComputedTable.of(SCHEMA, snapshots, SnapshotsTable::write).blocking();
     }
 
-    public static TableSchema definition() {
-        return SCHEMA;
-    }
-
-    @Override
-    public boolean waitsForDisk() {
-        return true;
-    }
-
-    @Override
-    VirtualRow write(Row row, VirtualRow out) {
-        return out.text("name", row.name())
+    private static void write(Row row, VirtualRow out) {
+        out.text("name", row.name())
                 .text("keyspace_name", row.keyspace())
                 .text("table_name", row.table())
                 .set("created_at", millis(row.createdMillis()))

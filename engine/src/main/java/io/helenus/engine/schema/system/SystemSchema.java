@@ -87,6 +87,11 @@ public final class SystemSchema {
         return BATCHES;
     }
 
+    /// A table of `system`.
+    static TableSchema systemTable(String name) {
+        return definition(SchemaNames.SYSTEM, name);
+    }
+
     /// A table of a keyspace that is code.
     static TableSchema definition(String keyspace, String name) {
         for (KeyspaceSchema candidate : NODE) {

@@ -6,11 +6,10 @@ import static io.helenus.engine.types.NativeType.TEXT;
 
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.types.value.Wire;
-import io.helenus.sstable.model.ByteWriter;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 
 /// The tables of `system_views` that have a row for each stored table: its request metrics and its size. Names and
 /// columns are Cassandra's.
@@ -98,35 +97,18 @@ public final class TableViews {
     public static List<VirtualTable> tables(Source source) {
         List<VirtualTable> tables = new ArrayList<>();
         for (Latency of : Latency.values()) {
-            tables.add(
-                    new View(
-                            of.schema(),
-                            source,
-                            (row, out) -> {
-                                Values values = row.latency(of);
-                                return out.set("count", Wire.int64(values.count()))
-                                        .set("max_ms", Wire.float64(values.max()))
-                                        .set("p50th_ms", Wire.float64(values.p50()))
-                                        .set("p99th_ms", Wire.float64(values.p99()))
-                                        .set("per_second", Wire.float64(values.perSecond()));
-                            }));
+            tables.add(table(of.schema(), source, (row, out) -> latency(row.latency(of), out)));
         }
         for (PerRead of : PerRead.values()) {
             tables.add(
-                    new View(
+                    table(
                             of.schema(),
                             source,
-                            (row, out) -> {
-                                Values values = row.perRead(of);
-                                return out.set("count", Wire.int64(values.count()))
-                                        .set("max", Wire.float64(values.max()))
-                                        .set("p50th", Wire.float64(values.p50()))
-                                        .set("p99th", Wire.float64(values.p99()));
-                            }));
+                            (row, out) -> percentiles(row.perRead(of), "", out)));
         }
         for (Size of : Size.values()) {
             tables.add(
-                    new View(
+                    table(
                             of.schema(),
                             source,
                             (row, out) -> out.set("mebibytes", Wire.int64(row.mebibytes(of)))));
@@ -134,39 +116,24 @@ public final class TableViews {
         return tables;
     }
 
-    private interface Projection {
-        VirtualRow of(Row row, VirtualRow out);
+    /// Blocking, because thousands of tables take too long for an event loop.
+    private static VirtualTable table(
+            TableSchema schema, Source source, BiConsumer<Row, VirtualRow> values) {
+        return ComputedTable.of(schema, source::rows, values.andThen(TableViews::key)).blocking();
     }
 
-    private record View(TableSchema schema, Source source, Projection projection)
-            implements VirtualTable {
-        /// Not for that, but thousands of tables take their time.
-        @Override
-        public boolean waitsForDisk() {
-            return true;
-        }
-
-        @Override
-        public void rows(RowConsumer consumer) {
-            List<Row> sorted = new ArrayList<>(source.rows());
-            sorted.sort(Comparator.comparing(TableViews::key, SchemaProjection::byToken));
-            for (Row row : sorted) {
-                VirtualRow out =
-                        new VirtualRow(schema)
-                                .text("keyspace_name", row.keyspace())
-                                .text("table_name", row.table());
-                consumer.row(projection.of(row, out).values());
-            }
-        }
+    private static void key(Row row, VirtualRow out) {
+        out.text("keyspace_name", row.keyspace()).text("table_name", row.table());
     }
 
-    /// The partition key of a row.
-    private static byte[] key(Row row) {
-        ByteWriter key = new ByteWriter(64);
-        for (String part : List.of(row.keyspace(), row.table())) {
-            byte[] text = Wire.text(part);
-            key.writeShort(text.length).writeBytes(text).writeByte(0);
-        }
-        return key.toArray();
+    private static void latency(Values values, VirtualRow out) {
+        percentiles(values, "_ms", out.set("per_second", Wire.float64(values.perSecond())));
+    }
+
+    private static void percentiles(Values values, String unit, VirtualRow out) {
+        out.set("count", Wire.int64(values.count()))
+                .set("max" + unit, Wire.float64(values.max()))
+                .set("p50th" + unit, Wire.float64(values.p50()))
+                .set("p99th" + unit, Wire.float64(values.p99()));
     }
 }

@@ -2,7 +2,6 @@ package io.helenus.engine.schema.system;
 
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.TableSchema;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +19,7 @@ public final class VirtualTables {
     /// @param added tables of the node's other parts; each takes the place of ours with its id
     public VirtualTables(Supplier<Schema> schema, Collection<? extends VirtualTable> added) {
         for (KeyspaceSchema keyspace : SystemSchema.nodeKeyspaces(List.of())) {
-            keyspace.tables().values().forEach(table -> put(new EmptyTable(table)));
+            keyspace.tables().values().forEach(table -> put(ComputedTable.of(table, _ -> {})));
         }
         SchemaProjection.tables(schema).forEach(this::put);
         added.forEach(this::put);
@@ -33,12 +32,5 @@ public final class VirtualTables {
     /// The table that computes the rows, or null if the rows are stored.
     public @Nullable VirtualTable find(UUID tableId) {
         return tables.get(tableId);
-    }
-
-    private record EmptyTable(TableSchema schema) implements VirtualTable {
-        @Override
-        public void rows(RowConsumer consumer) {
-            // Empty until a part of the node fills it.
-        }
     }
 }

@@ -8,6 +8,7 @@
 /// | `system_auth`, `system_distributed`, `system_traces` | `ReplicatedTables` | stored like a user's |
 ///
 /// A computed table is a [io.helenus.engine.schema.system.VirtualTable], which produces all its rows on every read.
+/// Most are a [io.helenus.engine.schema.system.ComputedTable], which sorts the rows by the key of the definition.
 /// The schema tables are computed here from the schema; the others get their data from the node through suppliers.
 /// [io.helenus.engine.schema.system.SystemSchema] assembles the definitions.
 /// [io.helenus.engine.schema.system.StoredSchema] omits the built-in definitions from schemas that are stored or

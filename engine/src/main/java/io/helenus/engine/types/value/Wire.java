@@ -59,19 +59,24 @@ public final class Wire {
 
     /// A list; or a set, if the elements come in their order.
     public static byte[] texts(Collection<String> values) {
+        return list(values, Wire::text);
+    }
+
+    public static <T> byte[] list(Collection<T> values, Function<T, byte[]> toBytes) {
         ByteWriter out = new ByteWriter();
         int at = ElementWriter.beginCollection(out);
-        values.forEach(value -> ElementWriter.write(out, text(value)));
+        values.forEach(value -> ElementWriter.write(out, toBytes.apply(value)));
         ElementWriter.endCollection(out, at, values.size());
         return out.toArray();
     }
 
-    /// A map with text keys that come in their order.
-    public static <V> byte[] map(Map<String, V> map, Function<V, byte[]> toBytes) {
+    /// A map whose keys come in their order.
+    public static <K, V> byte[] map(
+            Map<K, V> map, Function<K, byte[]> keyBytes, Function<V, byte[]> toBytes) {
         ByteWriter out = new ByteWriter();
         int at = ElementWriter.beginCollection(out);
         map.forEach((key, value) -> {
-            ElementWriter.write(out, text(key));
+            ElementWriter.write(out, keyBytes.apply(key));
             ElementWriter.write(out, toBytes.apply(value));
         });
         ElementWriter.endCollection(out, at, map.size());
@@ -79,6 +84,6 @@ public final class Wire {
     }
 
     public static byte[] textMap(Map<String, String> map) {
-        return map(map, Wire::text);
+        return map(map, Wire::text, Wire::text);
     }
 }
