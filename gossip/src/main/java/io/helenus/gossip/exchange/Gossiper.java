@@ -31,7 +31,8 @@ public final class Gossiper {
     private final RemovedNodes removed;
     private final Liveness liveness;
     private final Reconciliation reconciliation;
-    private final Warnings warnings = new Warnings();
+    private final DeltaMerger merger;
+    private final GossipCall call = new GossipCall();
     private ClusterIdentity cluster;
     private List<Endpoint> seeds; // without the node itself, sorted
     private boolean isSeed;
@@ -39,11 +40,6 @@ public final class Gossiper {
     private @Nullable Discovery discovery;
     private @Nullable Endpoint establishedPeer;
     private long lastVersion;
-
-    // Of the call that runs.
-    private final List<GossipEffect> effects = new ArrayList<>();
-    private long nowNanos;
-    private long wallMicros;
 
     /// @param generation larger than at each earlier start; [Generations#next]
     /// @param seeds may contain the node itself
@@ -66,11 +62,12 @@ public final class Gossiper {
         this.random = random;
         this.rules = rules;
         removed = new RemovedNodes(settings.quarantineNanos(), rules);
-        liveness = new Liveness(settings, rules, random, effects);
+        liveness = new Liveness(settings, rules, random, call.effects);
         own = new PeerState(self, generation);
         own.up = true;
         known.add(own);
         reconciliation = new Reconciliation(settings, rules, random, own, known, removed);
+        merger = new DeltaMerger(settings, rules, hostId, own, known, removed, liveness, call);
         this.seeds = List.of();
         setSeeds(seeds);
         set(StateKey.HOST_ID, hostId.toString());
@@ -101,7 +98,7 @@ public final class Gossiper {
     /// Asks the seeds whether there is a cluster, until [GossipEffect.DiscoveryEnded]. Until
     /// [#start] nothing is said of this node.
     public List<GossipEffect> discover(long nowNanos, long wallMicros) {
-        begin(nowNanos, wallMicros);
+        call.begin(nowNanos, wallMicros);
         if (phase != Phase.STARTING) {
             throw new IllegalStateException("Gossip is already running");
         }
@@ -112,7 +109,7 @@ public final class Gossiper {
         Discovery begun = new Discovery(own.endpoint, hostId, all, settings, nowNanos);
         discovery = begun;
         discoveryTick(begun);
-        return end();
+        return call.end();
     }
 
     /// Takes part from now on: as a member of this cluster, whose id is known by now, or (null) as
@@ -135,15 +132,15 @@ public final class Gossiper {
 
     /// Tells all that this node goes down, and says nothing more.
     public List<GossipEffect> shutdown() {
-        effects.clear();
+        call.effects.clear();
         if (phase == Phase.MEMBER) {
             for (PeerState peer : liveness.live().all()) {
-                send(peer.endpoint, new GossipMessage.Shutdown(own.generation));
+                call.send(peer.endpoint, new GossipMessage.Shutdown(own.generation));
             }
         }
         phase = Phase.STOPPED;
         discovery = null;
-        return end();
+        return call.end();
     }
 
     /// Takes part again after [#shutdown].
@@ -175,7 +172,7 @@ public final class Gossiper {
     /// @param removedId null for any node at the address
     public List<GossipEffect> remove(
             Endpoint endpoint, @Nullable UUID removedId, long nowNanos, long wallMicros) {
-        begin(nowNanos, wallMicros);
+        call.begin(nowNanos, wallMicros);
         if (endpoint.equals(own.endpoint)) {
             throw new IllegalArgumentException("A node does not remove itself: " + endpoint);
         }
@@ -189,7 +186,7 @@ public final class Gossiper {
             liveness.removed(peer);
             known.remove(endpoint);
         }
-        return end();
+        return call.end();
     }
 
     /// Forgets the state that a node left at its old address, if that address is down. There is no
@@ -205,21 +202,21 @@ public final class Gossiper {
 
     /// Starts an exchange with a node that is known to run, without waiting for a tick to choose it.
     public List<GossipEffect> exchangeWith(Endpoint endpoint, long nowNanos, long wallMicros) {
-        begin(nowNanos, wallMicros);
+        call.begin(nowNanos, wallMicros);
         if (phase == Phase.MEMBER) {
-            send(endpoint, reconciliation.syn(cluster, wallMicros));
+            call.send(endpoint, reconciliation.syn(cluster, wallMicros));
         }
-        return end();
+        return call.end();
     }
 
     /// A connection to a node was refused by its machine: no process listens there. It is down until it answers.
     public List<GossipEffect> gone(Endpoint endpoint, long nowNanos, long wallMicros) {
-        begin(nowNanos, wallMicros);
+        call.begin(nowNanos, wallMicros);
         PeerState peer = known.find(endpoint);
         if (peer != null) {
             liveness.gone(peer);
         }
-        return end();
+        return call.end();
     }
 
     // ---- what can be asked
@@ -291,7 +288,7 @@ public final class Gossiper {
 
     /// To be called every [GossipSettings#intervalNanos].
     public List<GossipEffect> onTick(long nowNanos, long wallMicros) {
-        begin(nowNanos, wallMicros);
+        call.begin(nowNanos, wallMicros);
         long pause = liveness.tick(nowNanos);
         if (phase == Phase.STARTING) {
             Discovery running = discovery;
@@ -300,7 +297,7 @@ public final class Gossiper {
             }
         } else if (phase == Phase.MEMBER) {
             if (pause > 0) {
-                warn(
+                call.warn(
                         own.endpoint,
                         GossipEffect.Warning.LOCAL_PAUSE,
                         "Local pause of %d ms detected; temporarily not marking nodes down"
@@ -310,45 +307,45 @@ public final class Gossiper {
             liveness.convict(nowNanos);
             gossip();
         }
-        return end();
+        return call.end();
     }
 
     private void discoveryTick(Discovery running) {
-        DiscoveryOutcome outcome = running.onTick(nowNanos);
+        DiscoveryOutcome outcome = running.onTick(call.nowNanos);
         if (outcome != null) {
             endDiscovery(outcome);
             return;
         }
         for (Endpoint seed : running.asked()) {
-            send(seed, new GossipMessage.ShadowSyn(cluster, wallMicros, hostId));
+            call.send(seed, new GossipMessage.ShadowSyn(cluster, call.wallMicros, hostId));
         }
     }
 
     private void endDiscovery(DiscoveryOutcome outcome) {
         discovery = null;
-        effects.add(new GossipEffect.DiscoveryEnded(outcome));
+        call.effects.add(new GossipEffect.DiscoveryEnded(outcome));
     }
 
     /// One live node; now and then one that is down, it may be back; and now and then a seed, so
     /// that parts of the cluster that don't know each other meet.
     private void gossip() {
-        GossipMessage.Syn syn = reconciliation.syn(cluster, wallMicros);
+        GossipMessage.Syn syn = reconciliation.syn(cluster, call.wallMicros);
         PeerTable live = liveness.live();
         PeerTable down = liveness.down();
         boolean toSeed = false;
         if (live.size() > 0) {
             PeerState chosen = live.get(random.nextInt(live.size()));
             toSeed = seeds.contains(chosen.endpoint);
-            send(chosen.endpoint, syn);
+            call.send(chosen.endpoint, syn);
         }
         if (down.size() > 0 && random.nextDouble() < (double) down.size() / (live.size() + 1)) {
-            send(down.get(random.nextInt(down.size())).endpoint, syn);
+            call.send(down.get(random.nextInt(down.size())).endpoint, syn);
         }
         boolean fewKnown = live.size() < seeds.size();
         if (!seeds.isEmpty() && (!toSeed || fewKnown)) {
             double probability = (double) (seeds.size() + (isSeed ? 1 : 0)) / known.size();
             if (live.size() == 0 || random.nextDouble() < probability) {
-                send(seeds.get(random.nextInt(seeds.size())), syn);
+                call.send(seeds.get(random.nextInt(seeds.size())), syn);
             }
         }
     }
@@ -358,9 +355,9 @@ public final class Gossiper {
     /// @param from the address by which the sender is known
     public List<GossipEffect> onMessage(
             Endpoint from, GossipMessage message, long nowNanos, long wallMicros) {
-        begin(nowNanos, wallMicros);
+        call.begin(nowNanos, wallMicros);
         if (phase == Phase.STOPPED || from.equals(own.endpoint)) {
-            return end();
+            return call.end();
         }
         boolean member = phase == Phase.MEMBER;
         switch (message) {
@@ -370,9 +367,9 @@ public final class Gossiper {
             case GossipMessage.Syn syn when member -> onSyn(from, syn);
             case GossipMessage.Syn syn -> noteEstablished(from, syn.cluster());
             case GossipMessage.Ack ack when member -> onAck(from, ack);
-            case GossipMessage.Ack2 ack2 when member -> ack2.deltas().forEach(this::apply);
+            case GossipMessage.Ack2 ack2 when member -> ack2.deltas().forEach(merger::apply);
             case GossipMessage.Echo echo when member ->
-                    send(from, new GossipMessage.EchoReply(echo.nonce(), own.generation));
+                    call.send(from, new GossipMessage.EchoReply(echo.nonce(), own.generation));
             case GossipMessage.EchoReply reply when member -> {
                 PeerState peer = known.find(from);
                 if (peer != null) {
@@ -387,7 +384,7 @@ public final class Gossiper {
             }
             default -> {} // not before the start
         }
-        return end();
+        return call.end();
     }
 
     private void noteEstablished(Endpoint from, ClusterIdentity other) {
@@ -402,20 +399,20 @@ public final class Gossiper {
         }
         for (NodeDigest digest : syn.digests()) {
             if (digest.endpoint().equals(own.endpoint)) {
-                riseAbove(digest.generation(), digest.version());
+                merger.riseAbove(digest.generation(), digest.version());
             }
         }
-        GossipMessage.Ack ack = reconciliation.answer(syn, nowNanos);
+        GossipMessage.Ack ack = reconciliation.answer(syn, call.nowNanos);
         if (!ack.requests().isEmpty() || !ack.deltas().isEmpty()) {
-            send(from, ack);
+            call.send(from, ack);
         }
     }
 
     private void onAck(Endpoint from, GossipMessage.Ack ack) {
-        ack.deltas().forEach(this::apply);
+        ack.deltas().forEach(merger::apply);
         List<NodeDelta> deltas = reconciliation.requested(ack.requests());
         if (!deltas.isEmpty()) {
-            send(from, new GossipMessage.Ack2(deltas));
+            call.send(from, new GossipMessage.Ack2(deltas));
         }
     }
 
@@ -428,7 +425,7 @@ public final class Gossiper {
             // A new node would take "starting" from a restarting member as leave to create a
             // cluster.
             if (cluster.clusterId() == null || syn.cluster().clusterId() != null) {
-                send(from, new GossipMessage.ShadowAck(false, List.of()));
+                call.send(from, new GossipMessage.ShadowAck(false, List.of()));
             }
             return;
         }
@@ -448,7 +445,7 @@ public final class Gossiper {
         for (NodeDelta delta : builder.deltas()) {
             nodes.add(new GossipMessage.ShadowNode(delta, isUp(delta.endpoint())));
         }
-        send(from, new GossipMessage.ShadowAck(true, nodes));
+        call.send(from, new GossipMessage.ShadowAck(true, nodes));
     }
 
     private void onShadowAck(Endpoint from, GossipMessage.ShadowAck ack) {
@@ -456,14 +453,14 @@ public final class Gossiper {
         if (running == null || !running.asked().contains(from)) {
             return; // too late, or not asked
         }
-        DiscoveryOutcome outcome = running.onAnswer(from, ack, nowNanos);
+        DiscoveryOutcome outcome = running.onAnswer(from, ack, call.nowNanos);
         if (outcome == null) {
             return;
         }
         if (outcome instanceof DiscoveryOutcome.Found found) {
             for (NodeView node : found.nodes()) {
                 if (node.endpoint().equals(own.endpoint)) {
-                    riseAbove(node.generation(), Long.MAX_VALUE);
+                    merger.riseAbove(node.generation(), Long.MAX_VALUE);
                 }
             }
         }
@@ -477,7 +474,7 @@ public final class Gossiper {
             return;
         }
         String text = "%s refuses this node: %s".formatted(from, refused.why());
-        warn(from, GossipEffect.Warning.REFUSED_BY_PEER, text);
+        call.warn(from, GossipEffect.Warning.REFUSED_BY_PEER, text);
     }
 
     /// Whether the sender does not belong to this cluster; it is told so.
@@ -485,13 +482,13 @@ public final class Gossiper {
         String why = cluster.mismatch(other);
         if (why != null) {
             String text = "Node %s does not belong to this cluster: %s".formatted(from, why);
-            warn(from, GossipEffect.Warning.FOREIGN_CLUSTER, text);
-            send(from, new GossipMessage.Refused(text));
+            call.warn(from, GossipEffect.Warning.FOREIGN_CLUSTER, text);
+            call.send(from, new GossipMessage.Refused(text));
             return true;
         }
-        long ahead = senderMicros - wallMicros;
+        long ahead = senderMicros - call.wallMicros;
         if (Math.abs(ahead) > settings.clockSkewMicrosMax()) {
-            warn(
+            call.warn(
                     from,
                     GossipEffect.Warning.CLOCK_SKEW,
                     "The clock of %s is %d s %s this node's: write timestamps and TTLs depend on synchronized clocks"
@@ -501,150 +498,5 @@ public final class Gossiper {
                                     ahead > 0 ? "ahead of" : "behind"));
         }
         return false;
-    }
-
-    // ---- state
-
-    private void apply(NodeDelta delta) {
-        Endpoint endpoint = delta.endpoint();
-        if (endpoint.equals(own.endpoint)) {
-            applyToSelf(delta);
-            return;
-        }
-        PeerState peer = known.find(endpoint);
-        long generation = peer == null ? 0 : peer.generation;
-        long version = peer == null ? 0 : peer.version();
-        if (delta.generation() != generation && removed.bars(delta, nowNanos)) {
-            return;
-        }
-        if (!rules.newer(delta.generation(), delta.version(), generation, version)) {
-            return;
-        }
-        if (!rules.connects(delta, generation, version)) {
-            return;
-        }
-        if (peer == null) {
-            peer = discovered(delta);
-        } else if (delta.generation() != generation) {
-            peer = restarted(peer, delta);
-        }
-        if (peer != null) {
-            update(peer, delta);
-        }
-    }
-
-    /// Somebody knows more of this node than it said itself: from an earlier life, or from another
-    /// node that has its address.
-    private void applyToSelf(NodeDelta delta) {
-        for (StateEntry entry : delta.entries()) {
-            if (entry.key() == StateKey.HOST_ID.number()
-                    && !entry.value().equals(hostId.toString())) {
-                String text =
-                        "Node %s claims the address of this one, %s, which is node %s"
-                                .formatted(entry.value(), own.endpoint, hostId);
-                warn(own.endpoint, GossipEffect.Warning.DUPLICATE_ADDRESS, text);
-            }
-        }
-        riseAbove(delta.generation(), delta.version());
-    }
-
-    private void riseAbove(long generation, long version) {
-        if (!rules.newer(generation, version, own.generation, own.version())
-                || !rules.credible(generation, latestCredible())) {
-            return;
-        }
-        own.generation = generation + 1;
-        effects.add(new GossipEffect.GenerationRaised(own.generation));
-    }
-
-    /// The own generation counts, too: a clock that was set back does not make all others wrong.
-    private long latestCredible() {
-        return Math.max(wallMicros / MICROS_PER_SECOND, own.generation)
-                + settings.generationAheadSecondsMax();
-    }
-
-    private boolean refusesGeneration(NodeDelta delta) {
-        if (rules.credible(delta.generation(), latestCredible())) {
-            return false;
-        }
-        warn(
-                delta.endpoint(),
-                GossipEffect.Warning.GENERATION_TOO_NEW,
-                "Generation %d of %s is refused: it is more than %d s after this node's clock"
-                        .formatted(
-                                delta.generation(),
-                                delta.endpoint(),
-                                settings.generationAheadSecondsMax()));
-        return true;
-    }
-
-    private @Nullable PeerState discovered(NodeDelta delta) {
-        if (refusesGeneration(delta)) {
-            return null;
-        }
-        if (known.size() >= settings.nodesMax()) {
-            warn(
-                    delta.endpoint(),
-                    GossipEffect.Warning.TOO_MANY_NODES,
-                    "%s is not accepted: %d nodes are known, the limit is %d"
-                            .formatted(delta.endpoint(), known.size(), settings.nodesMax()));
-            return null;
-        }
-        PeerState peer = new PeerState(delta.endpoint(), delta.generation());
-        known.add(peer);
-        liveness.discovered(peer);
-        effects.add(new GossipEffect.Discovered(peer.endpoint, peer.generation));
-        return peer;
-    }
-
-    private @Nullable PeerState restarted(PeerState peer, NodeDelta delta) {
-        if (refusesGeneration(delta)) {
-            return null;
-        }
-        liveness.restarted(peer);
-        peer.forget(delta.generation());
-        effects.add(new GossipEffect.Restarted(peer.endpoint, peer.generation));
-        return peer;
-    }
-
-    private void update(PeerState peer, NodeDelta delta) {
-        long before = peer.version();
-        if (before == 0 && peer.entries.isEmpty()) {
-            peer.entries = delta.entries(); // the same list: memory for one, however many know it
-            delta.entries().forEach(entry -> changed(peer, entry));
-        } else {
-            for (StateEntry entry : delta.entries()) {
-                if (entry.version() > before) {
-                    peer.put(entry);
-                    changed(peer, entry);
-                }
-            }
-        }
-        peer.heartbeat = Math.max(peer.heartbeat, delta.heartbeat());
-        liveness.heardOf(peer, nowNanos);
-    }
-
-    private void changed(PeerState peer, StateEntry entry) {
-        effects.add(new GossipEffect.Changed(peer.endpoint, entry.key(), entry.value()));
-    }
-
-    // ---- effects
-
-    private void begin(long nanos, long micros) {
-        nowNanos = nanos;
-        wallMicros = micros;
-        effects.clear();
-    }
-
-    private List<GossipEffect> end() {
-        return effects.isEmpty() ? List.of() : List.copyOf(effects);
-    }
-
-    private void send(Endpoint to, GossipMessage message) {
-        effects.add(new GossipEffect.Send(to, message));
-    }
-
-    private void warn(Endpoint about, GossipEffect.Warning warning, String text) {
-        warnings.add(effects, nowNanos, about, warning, text);
     }
 }

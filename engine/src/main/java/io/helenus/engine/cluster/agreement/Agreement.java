@@ -5,6 +5,7 @@ import io.helenus.engine.cluster.ClusterFormatException;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.InvalidTransformationException;
 import io.helenus.engine.cluster.LogEntry;
 import io.helenus.engine.cluster.PlaceholderAddress;
@@ -43,8 +44,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The first call is [#restore], [#create] or [#join].
 public final class Agreement {
-    /// What the acceptor had before the record of this sequence, which is about a ballot.
-    private record Undo(long sequence, Acceptor before, Ballot ballot) {}
 
     private final AgreementSettings settings;
     private final AgreementRules rules;
@@ -55,7 +54,8 @@ public final class Agreement {
     private final Acceptor acceptor = new Acceptor();
     private final LogTail tail;
     private final Proposer proposer;
-    private final PostSyncActions afterForce;
+    private final AcceptorProtocol acceptance;
+    private final PostSyncActions afterSync;
     private final ForkDetector forks;
     private final Deque<Body> inbox = new ArrayDeque<>(); // from this node to itself
     private final TreeSet<Endpoint> warned = new TreeSet<>();
@@ -67,13 +67,11 @@ public final class Agreement {
     private @Nullable UUID expectedClusterId;
     private Function<ClusterNode, Endpoint> locator = ClusterNode::endpoint;
     private int entriesInFile;
-    private @Nullable Undo undo; // of the latest promise or vote
     private boolean served; // whether others may have the state: not before the first is durable
     private boolean pulling;
     private long pullUntilNanos;
     private long askAtNanos;
     private @Nullable String halted;
-    private @Nullable AcceptorRecovery recovery; // while this node may have forgotten votes
 
     // Of the call that runs.
     private final List<AgreementEffect> effects = new ArrayList<>();
@@ -95,8 +93,9 @@ public final class Agreement {
         this.random = random;
         this.views = List.copyOf(views);
         tail = new LogTail(settings);
-        forks = new ForkDetector(hostId, settings);
-        afterForce = new PostSyncActions(rules.waitsForDisk());
+        forks = new ForkDetector(this, tail, hostId, settings);
+        afterSync = new PostSyncActions(rules.waitsForDisk());
+        acceptance = new AcceptorProtocol(this, rules, hostId, acceptor, afterSync);
         proposer = new Proposer(this, settings, rules, hostId, random);
     }
 
@@ -140,7 +139,7 @@ public final class Agreement {
     /// does not vote until [AgreementEffect.Recovered].
     public List<AgreementEffect> recoverVotes(long nowNanos) {
         begin(nowNanos);
-        recovery = new AcceptorRecovery(hostId, settings, random, nowNanos);
+        acceptance.beginRecovery(new AcceptorRecovery(hostId, settings, random, nowNanos));
         return end();
     }
 
@@ -201,14 +200,14 @@ public final class Agreement {
         return present == null ? 0 : present.epoch();
     }
 
+    /// Of the latest state, which may not be durable yet.
+    public int featureLevel() {
+        return state == null ? FeatureLevel.INITIAL : state.featureLevel();
+    }
+
     /// Why this node takes no part, or null if it does.
     public @Nullable String halted() {
         return halted;
-    }
-
-    /// Proposals that have no answer yet.
-    public int waiting() {
-        return proposer.waiting();
     }
 
     /// After which time [#onTick] has something to do, if nothing happens until then.
@@ -216,6 +215,7 @@ public final class Agreement {
         long asking = Math.max(0, askAtNanos - atNanos);
         if (halted == null) {
             asking = Math.min(asking, forks.wakeAfterNanos(atNanos));
+            AcceptorRecovery recovery = acceptance.recovery();
             asking = recovery == null ? asking : Math.min(asking, recovery.wakeAfterNanos(atNanos));
         }
         return Math.min(asking, proposer.wakeAfterNanos(atNanos));
@@ -265,7 +265,7 @@ public final class Agreement {
         if (halted == null
                 && isOurs(from, message)
                 && isAdmitted(from, message)
-                && hasSameLog(from, message)) {
+                && forks.hasSameLog(from, message)) {
             handle(from, message.sender(), message.body());
             if (message.epoch() > epoch()
                     && halted == null
@@ -290,7 +290,7 @@ public final class Agreement {
     public List<AgreementEffect> onForced(long sequence, long nowNanos) {
         begin(nowNanos);
         if (halted == null) {
-            afterForce.forced(sequence);
+            afterSync.forced(sequence);
         }
         return end();
     }
@@ -301,11 +301,8 @@ public final class Agreement {
     public List<AgreementEffect> onNotWritten(long sequence, String why, long nowNanos) {
         begin(nowNanos);
         if (halted == null) {
-            Undo last = undo;
-            if (last != null && mayTakeBack(sequence)) {
-                acceptor.set(last.before);
-                afterForce.givenUp(sequence);
-                proposer.onNotWritten(notWritten(why), last.ballot);
+            if (mayTakeBack(sequence)) {
+                proposer.onNotWritten(notWritten(why), acceptance.takeBack());
             } else {
                 halt(notWritten(why) + "; restart the node");
             }
@@ -318,7 +315,7 @@ public final class Agreement {
     public List<AgreementEffect> onWriteDelayed(String why, long nowNanos) {
         begin(nowNanos);
         if (halted == null) {
-            afterForce.delayed(notWritten(why));
+            afterSync.delayed(notWritten(why));
             proposer.onWriteDelayed(notWritten(why));
         }
         return end();
@@ -326,8 +323,7 @@ public final class Agreement {
 
     /// Whether [#onNotWritten] goes on with this one; otherwise it has to be tried again.
     public boolean mayTakeBack(long sequence) {
-        Undo last = undo;
-        return last != null && last.sequence == sequence && afterForce.waitsOnlyFor(sequence);
+        return acceptance.mayTakeBack(sequence);
     }
 
     private static String notWritten(String why) {
@@ -370,8 +366,8 @@ public final class Agreement {
 
     private List<AgreementEffect> end() {
         if (halted == null && state != null) {
-            continueRecovery();
-            judgeFork();
+            acceptance.continueRecovery();
+            forks.check();
         }
         boolean busy = halted == null;
         while (busy) {
@@ -386,7 +382,11 @@ public final class Agreement {
         return List.copyOf(effects);
     }
 
-    // ---- for the proposer
+    // ---- for the proposer, the acceptor and the fork detector
+
+    void emit(AgreementEffect effect) {
+        effects.add(effect);
+    }
 
     long now() {
         return nowNanos;
@@ -397,7 +397,7 @@ public final class Agreement {
     }
 
     boolean acceptorIsBlank() {
-        return acceptor.isBlank() && recovery == null;
+        return acceptor.isBlank() && acceptance.recovery() == null;
     }
 
     /// To this node, too: it hears it when everything before is done.
@@ -411,7 +411,7 @@ public final class Agreement {
 
     /// The answer comes after the state that it speaks of is durable.
     void answer(UUID proposalId, Outcome outcome) {
-        afterForce.run(
+        afterSync.run(
                 () -> answerNow(proposalId, outcome),
                 why -> answerNow(proposalId, new Outcome.Unknown(why, List.of())));
     }
@@ -426,12 +426,17 @@ public final class Agreement {
         if (entry.epoch() <= epoch()) {
             return; // this node has learned it already, and told others
         }
+        broadcast(new Decided(entry));
+        learn(entry);
+    }
+
+    /// Sends to all other nodes.
+    void broadcast(Body body) {
         for (ClusterNode node : present().nodes().values()) {
             if (!node.hostId().equals(hostId)) {
-                send(node, new Decided(entry));
+                send(node, body);
             }
         }
-        learn(entry);
     }
 
     // ---- messages
@@ -467,20 +472,14 @@ public final class Agreement {
     }
 
     private void handle(Endpoint from, UUID sender, Body body) {
+        AcceptorRecovery recovery = acceptance.recovery();
         switch (body) {
-            case Prepare(long epoch, Ballot ballot) -> {
-                if (canVote(from, sender, epoch) && recovery == null) {
-                    onPrepare(from, sender, epoch, ballot);
-                }
-            }
-            case Recover(long epoch, Ballot ballot) -> {
-                // Answered during this node's own recovery too, or a cluster restored whole would
-                // never vote.
-                if (canVote(from, sender, epoch)) {
-                    onPrepare(from, sender, epoch, ballot);
-                }
-            }
-            case Accept(Ballot ballot, LogEntry entry) -> onAccept(from, sender, ballot, entry);
+            case Prepare(long epoch, Ballot ballot) ->
+                    acceptance.onPrepare(from, sender, epoch, ballot);
+            case Recover(long epoch, Ballot ballot) ->
+                    acceptance.onRecover(from, sender, epoch, ballot);
+            case Accept(Ballot ballot, LogEntry entry) ->
+                    acceptance.onAccept(from, sender, ballot, entry);
             case Promise promise -> {
                 proposer.onPromise(sender, promise);
                 if (recovery != null) {
@@ -504,67 +503,14 @@ public final class Agreement {
             case Expelled() -> stop(ForkDetector.declaredLost(hostId));
             case Probe() -> send(from, new Checkpoint(epoch(), present().hash()));
             case Checkpoint(long epoch, UUID hash) -> {
-                boolean _ = compare(from, sender, epoch, hash);
+                boolean _ = forks.compare(from, sender, epoch, hash);
             }
         }
-    }
-
-    private void onPrepare(Endpoint from, UUID sender, long epoch, Ballot ballot) {
-        if (!rules.isAllowed(ballot, acceptor.promised())) {
-            reject(from, sender, epoch, ballot);
-            return;
-        }
-        if (!ballot.equals(acceptor.promised())) {
-            Acceptor before = acceptor.copy();
-            acceptor.promise(ballot);
-            long sequence = append(new AgreementRecord.Promised(epoch, ballot));
-            undo = new Undo(sequence, before, ballot);
-        }
-        reply(from, sender, new Promise(epoch, ballot, acceptor.vote()));
-    }
-
-    private void onAccept(Endpoint from, UUID sender, Ballot ballot, LogEntry entry) {
-        if (!canVote(from, sender, entry.epoch()) || recovery != null) {
-            return;
-        }
-        if (!rules.isAllowed(ballot, acceptor.promised())) {
-            reject(from, sender, entry.epoch(), ballot);
-            return;
-        }
-        AcceptedProposal vote = new AcceptedProposal(ballot, entry);
-        if (!vote.equals(acceptor.vote())) {
-            Acceptor before = acceptor.copy();
-            acceptor.accept(vote);
-            long sequence = append(new AgreementRecord.Accepted(vote));
-            undo = new Undo(sequence, before, ballot);
-        }
-        reply(from, sender, new Accepted(entry.epoch(), ballot));
-        if (present().isSoleMember(hostId)) {
-            afterForce.run(() -> decided(entry)); // nobody else is asked
-        }
-    }
-
-    /// Whether this node is a member that may take part; tells or asks if one of the two is behind.
-    private boolean canVote(Endpoint from, UUID sender, long epoch) {
-        ClusterState present = present();
-        if (epoch <= present.epoch()) {
-            if (!sender.equals(hostId)) {
-                onPull(from, epoch - 1);
-            }
-            return false;
-        }
-        // One that is further behind asks the proposer: its message says which epoch it is at.
-        return rules.takesPart(epoch, present.epoch()) && present.members().contains(hostId);
-    }
-
-    private void reject(Endpoint from, UUID sender, long epoch, Ballot ballot) {
-        Ballot promised = acceptor.promised();
-        reply(from, sender, new Rejected(epoch, ballot, promised == null ? ballot : promised));
     }
 
     /// Others hear only of what a crash cannot take back.
-    private void reply(Endpoint to, UUID receiver, Body body) {
-        afterForce.run(() -> {
+    void reply(Endpoint to, UUID receiver, Body body) {
+        afterSync.run(() -> {
             if (receiver.equals(hostId)) {
                 inbox.addLast(body);
             } else {
@@ -580,7 +526,7 @@ public final class Agreement {
         }
     }
 
-    private void send(Endpoint to, Body body) {
+    void send(Endpoint to, Body body) {
         ClusterState present = state;
         UUID clusterId = present == null ? null : present.clusterId();
         UUID hash = present == null ? null : present.hash();
@@ -605,102 +551,14 @@ public final class Agreement {
         }
         if (!(message.body() instanceof Expelled)) {
             warn(from, "was declared lost, but is running; ordering it to stop");
-            afterForce.run(() -> send(from, new Expelled()));
+            afterSync.run(() -> send(from, new Expelled()));
         }
         return false;
     }
 
-    private void stop(String why) {
+    void stop(String why) {
         halt(why);
         effects.add(new AgreementEffect.Forked(why));
-    }
-
-    /// Whether the sender's log equals this one as far as that can be checked here. A sender that is ahead
-    /// checks the hash of the pull that follows.
-    private boolean hasSameLog(Endpoint from, AgreementMessage message) {
-        UUID theirs = message.hash();
-        if (theirs == null
-                || state == null
-                || message.body() instanceof Expelled
-                || compare(from, message.sender(), message.epoch(), theirs)) {
-            return true;
-        }
-        UUID own = hashAt(message.epoch());
-        if (own != null && !(message.body() instanceof Checkpoint)) {
-            send(from, new Checkpoint(message.epoch(), own));
-        }
-        return false;
-    }
-
-    /// @return false if this node's hash at that epoch is known and differs
-    private boolean compare(Endpoint from, UUID sender, long epoch, UUID theirs) {
-        UUID own = hashAt(epoch);
-        if (theirs.equals(own)) {
-            forks.onMatch(sender, epoch);
-        } else if (own != null) {
-            mismatch(from, sender, epoch);
-            return false;
-        }
-        return true;
-    }
-
-    private @Nullable UUID hashAt(long epoch) {
-        if (epoch >= epoch()) {
-            return epoch == epoch() ? present().hash() : null;
-        }
-        return tail.hashAt(epoch);
-    }
-
-    private void mismatch(Endpoint from, UUID sender, long epoch) {
-        if (forks.onMismatch(sender, from, epoch, nowNanos)) {
-            String text =
-                    "The metadata log of node %s differs from this node's at epoch %d; ignoring its metadata messages"
-                            .formatted(from, epoch);
-            effects.add(new AgreementEffect.Warned(from, text));
-        }
-    }
-
-    private void judgeFork() {
-        String why = forks.reasonToStop(present(), nowNanos);
-        if (why != null) {
-            stop(why);
-        } else if (forks.shouldProbe(nowNanos)) {
-            for (ClusterNode node : present().nodes().values()) {
-                if (!node.hostId().equals(hostId)) {
-                    tell(node, new Probe());
-                }
-            }
-        }
-    }
-
-    private void continueRecovery() {
-        AcceptorRecovery running = recovery;
-        if (running == null) {
-            return;
-        }
-        long next = epoch() + 1;
-        for (ClusterNode member : running.membersToAsk(present(), nowNanos)) {
-            tell(member, new Recover(next, running.ballot()));
-        }
-        if (!running.isComplete(present())) {
-            return;
-        }
-        recovery = null;
-        if (present().members().contains(hostId) && !present().isSoleMember(hostId)) {
-            Ballot before = acceptor.promised();
-            Ballot promised =
-                    before != null && before.compareTo(running.ballot()) > 0
-                            ? before
-                            : running.ballot();
-            AcceptedProposal vote = running.vote(acceptor.vote());
-            if (vote != null) {
-                acceptor.accept(vote);
-                long _ = append(new AgreementRecord.Accepted(vote));
-            }
-            acceptor.promise(promised);
-            long _ = append(new AgreementRecord.Promised(next, promised));
-        }
-        afterForce.run(() -> effects.add(new AgreementEffect.Recovered()));
     }
 
     // ---- learning
@@ -732,7 +590,7 @@ public final class Agreement {
             entriesInFile = settings.entriesPerSnapshot();
             askAtNanos = nowNanos;
         }
-        afterForce.run(() -> effects.add(new AgreementEffect.Applied(before, after, entry)));
+        afterSync.run(() -> effects.add(new AgreementEffect.Applied(before, after, entry)));
         proposer.onEntry(entry, after);
     }
 
@@ -750,7 +608,7 @@ public final class Agreement {
             warn(from, "sent the state of cluster " + snapshot.clusterId());
         } else if (snapshot.epoch() > epoch()) {
             if (state != null && present().isContradictedBy(snapshot)) {
-                mismatch(from, sender, epoch());
+                forks.onMismatch(from, sender, epoch());
             } else {
                 install(snapshot);
             }
@@ -763,7 +621,7 @@ public final class Agreement {
         tail.clear();
         acceptor.reset();
         writeAnew();
-        afterForce.run(() -> {
+        afterSync.run(() -> {
             served = true;
             effects.add(new AgreementEffect.Applied(before, snapshot, null));
         });
@@ -774,7 +632,7 @@ public final class Agreement {
 
     // ---- catching up
 
-    private void onPull(Endpoint from, long after) {
+    void onPull(Endpoint from, long after) {
         ClusterState present = state;
         if (present == null || !served || after >= present.epoch()) {
             return;
@@ -817,8 +675,8 @@ public final class Agreement {
     // ---- disk
 
     /// @return its sequence
-    private long append(AgreementRecord record) {
-        long sequence = afterForce.next();
+    long append(AgreementRecord record) {
+        long sequence = afterSync.next();
         effects.add(new AgreementEffect.Append(sequence, record));
         return sequence;
     }
@@ -836,7 +694,7 @@ public final class Agreement {
             records.add(new AgreementRecord.Promised(present.epoch() + 1, promised));
         }
         entriesInFile = 0;
-        effects.add(new AgreementEffect.Rewrite(afterForce.next(), records));
+        effects.add(new AgreementEffect.Rewrite(afterSync.next(), records));
     }
 
     private void halt(String why) {
@@ -844,7 +702,7 @@ public final class Agreement {
             return;
         }
         halted = why;
-        afterForce.clear();
+        afterSync.clear();
         inbox.clear();
         effects.add(new AgreementEffect.Halted(why));
         proposer.halt(why);

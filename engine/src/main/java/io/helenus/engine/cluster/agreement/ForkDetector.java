@@ -1,6 +1,9 @@
 package io.helenus.engine.cluster.agreement;
 
 import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Checkpoint;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Expelled;
+import io.helenus.engine.cluster.agreement.AgreementMessage.Probe;
 import io.helenus.gossip.Endpoint;
 import java.util.Set;
 import java.util.SortedMap;
@@ -13,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// It may only if a majority of all nodes confirms its own log in time, so at most one branch of a fork
 /// keeps serving. Part of [Agreement], on its thread.
 final class ForkDetector {
+    private final Agreement node;
+    private final LogTail tail;
     private final UUID hostId;
     private final AgreementSettings settings;
     private final SortedMap<UUID, Endpoint> diverged = new TreeMap<>();
@@ -22,47 +27,89 @@ final class ForkDetector {
     private long deadlineNanos;
     private long probeAtNanos;
 
-    ForkDetector(UUID hostId, AgreementSettings settings) {
+    ForkDetector(Agreement node, LogTail tail, UUID hostId, AgreementSettings settings) {
+        this.node = node;
+        this.tail = tail;
         this.hostId = hostId;
         this.settings = settings;
     }
 
-    /// @return whether this node was not known to have diverged
-    boolean onMismatch(UUID node, Endpoint address, long epoch, long nowNanos) {
-        if (diverged.put(node, address) != null) {
+    /// Whether the sender's log equals this one as far as that can be checked here. A sender that is ahead
+    /// checks the hash of the pull that follows.
+    boolean hasSameLog(Endpoint from, AgreementMessage message) {
+        UUID theirs = message.hash();
+        if (theirs == null
+                || node.state() == null
+                || message.body() instanceof Expelled
+                || compare(from, message.sender(), message.epoch(), theirs)) {
+            return true;
+        }
+        UUID own = hashAt(message.epoch());
+        if (own != null && !(message.body() instanceof Checkpoint)) {
+            node.send(from, new Checkpoint(message.epoch(), own));
+        }
+        return false;
+    }
+
+    /// @return false if this node's hash at that epoch is known and differs
+    boolean compare(Endpoint from, UUID sender, long epoch, UUID theirs) {
+        UUID own = hashAt(epoch);
+        if (theirs.equals(own)) {
+            onMatch(sender, epoch);
+        } else if (own != null) {
+            onMismatch(from, sender, epoch);
             return false;
+        }
+        return true;
+    }
+
+    private @Nullable UUID hashAt(long epoch) {
+        if (epoch >= node.epoch()) {
+            return epoch == node.epoch() ? node.present().hash() : null;
+        }
+        return tail.hashAt(epoch);
+    }
+
+    void onMismatch(Endpoint from, UUID sender, long epoch) {
+        if (diverged.put(sender, from) != null) {
+            return;
         }
         forkEpoch = Math.max(forkEpoch, epoch);
         confirmed.clear();
         undecided = true;
-        deadlineNanos = nowNanos + settings.proposalTimeoutNanos();
-        probeAtNanos = nowNanos;
-        return true;
+        deadlineNanos = node.now() + settings.proposalTimeoutNanos();
+        probeAtNanos = node.now();
+        String text =
+                "The metadata log of node %s differs from this node's at epoch %d; ignoring its metadata messages"
+                        .formatted(from, epoch);
+        node.emit(new AgreementEffect.Warned(from, text));
     }
 
     /// A match before the fork confirms nothing: both branches share that part of the log.
-    void onMatch(UUID node, long epoch) {
+    private void onMatch(UUID peer, long epoch) {
         if (!diverged.isEmpty() && epoch >= forkEpoch) {
-            diverged.remove(node);
-            confirmed.add(node);
+            diverged.remove(peer);
+            confirmed.add(peer);
         }
     }
 
-    boolean hasDiverged(UUID node) {
-        return diverged.containsKey(node);
+    boolean hasDiverged(UUID peer) {
+        return diverged.containsKey(peer);
     }
 
     long wakeAfterNanos(long atNanos) {
         return undecided ? Math.max(0, probeAtNanos - atNanos) : Long.MAX_VALUE;
     }
 
-    /// Whether it is time to ask all nodes for their hashes.
-    boolean shouldProbe(long nowNanos) {
-        if (!undecided || nowNanos - probeAtNanos < 0) {
-            return false;
+    /// Stops this node if its log is not confirmed, or requests the hashes of all nodes when that is due.
+    void check() {
+        String why = reasonToStop(node.present(), node.now());
+        if (why != null) {
+            node.stop(why);
+        } else if (undecided && node.now() - probeAtNanos >= 0) {
+            probeAtNanos = node.now() + settings.retryNanos();
+            node.broadcast(new Probe());
         }
-        probeAtNanos = nowNanos + settings.retryNanos();
-        return true;
     }
 
     static String declaredLost(UUID hostId) {
@@ -73,7 +120,7 @@ final class ForkDetector {
     }
 
     /// Why this node must stop; null if it may go on, or if that is not decided yet.
-    @Nullable String reasonToStop(ClusterState state, long nowNanos) {
+    private @Nullable String reasonToStop(ClusterState state, long nowNanos) {
         Set<UUID> lost = state.operations().lost();
         if (lost.contains(hostId)) {
             return declaredLost(hostId);
@@ -88,7 +135,7 @@ final class ForkDetector {
         all.removeAll(lost);
         long agreeing =
                 all.stream()
-                        .filter(node -> node.equals(hostId) || confirmed.contains(node))
+                        .filter(peer -> peer.equals(hostId) || confirmed.contains(peer))
                         .count();
         if (2 * agreeing > all.size()) {
             undecided = false;

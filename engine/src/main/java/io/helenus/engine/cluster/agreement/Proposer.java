@@ -124,10 +124,6 @@ final class Proposer {
         life = random.nextLong();
     }
 
-    int waiting() {
-        return proposals.size();
-    }
-
     long wakeAfterNanos(long atNanos) {
         long wake = Long.MAX_VALUE;
         for (Proposal proposal : proposals) {

@@ -9,12 +9,15 @@
 /// | class | job |
 /// |---|---|
 /// | `Agreement`, `AgreementEffect` | the state machine and its outputs |
-/// | `Proposer`, `Acceptor` | the two Paxos roles |
+/// | `Proposer`, `AcceptorProtocol`, `Acceptor` | the two Paxos roles, and the acceptor's state |
 /// | `Outcome` | the result of a proposal |
 /// | `AgreementRules` | the safety checks, which simulations override to inject bugs |
 /// | `ForkDetector`, `AcceptorRecovery` | handle forked logs and restored nodes |
 /// | `AgreementMessage`, `AgreementCodec` | the messages and their wire format |
 /// | `AgreementRecord`, `AgreementReplay` | the log records, and their replay at startup |
+///
+/// `Agreement` is one job: it applies each event to this node's copy of the log, and returns the effects in order. The
+/// proposer, the acceptor and fork detection are separate classes; the rest shares the latest state and the effect list.
 ///
 /// **Proposing.** There is no leader. The node that wants a change is the proposer, whether or not it is a member, and the
 /// members are the acceptors. A change is thus planned against exactly the state that it will be applied to, so the

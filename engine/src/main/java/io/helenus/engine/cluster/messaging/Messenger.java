@@ -104,7 +104,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         RequestFailure exited =
                 new RequestFailure(
                         RequestFailure.Reason.CONNECTION_LOST, 0, endpoint + " has stopped");
-        pending.drain(endpoint::equals, request -> fail(request, exited));
+        pending.drain(endpoint::equals, request -> ResponseDispatch.fail(request, exited));
     }
 
     /// Names the one handler of a verb.
@@ -371,7 +371,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         counters.received(message.verb());
         if (message.kind().isAnswer()) {
             heard(sender, message.epoch());
-            onAnswer(sender, message, done);
+            ResponseDispatch.respond(pending.remove(message.id(), sender), sender, message, done);
             return;
         }
         Endpoint from = sender;
@@ -488,44 +488,6 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         }
     }
 
-    private void onAnswer(Endpoint from, Message message, Runnable done) {
-        Pending request = pending.remove(message.id(), from);
-        if (request == null) {
-            done.run(); // too late, twice, or of somebody who was not asked
-            return;
-        }
-        Executor executor = request.executor();
-        if (executor == null) {
-            deliver(request, from, message, done);
-            return;
-        }
-        try {
-            executor.execute(() -> deliver(request, from, message, done));
-        } catch (RejectedExecutionException e) {
-            LOG.warn("Cannot dispatch the response from {} to {}", from, request.verb(), e);
-            done.run();
-        }
-    }
-
-    private static void deliver(Pending request, Endpoint from, Message message, Runnable done) {
-        try {
-            deliver(request, from, message);
-        } catch (RuntimeException e) {
-            LOG.error("The handler of the response from {} to {} failed", from, request.verb(), e);
-        } finally {
-            done.run();
-        }
-    }
-
-    private static void deliver(Pending request, Endpoint from, Message message) {
-        if (message.kind() == Message.Kind.RESPONSE) {
-            request.handler().onResponse(from, message);
-            return;
-        }
-        RemoteFailure failure = RemoteFailure.decode(message.payload());
-        request.handler().onFailure(from, failure.toRequestFailure());
-    }
-
     @Override
     public void onExpired(Verb verb) {
         counters.dropped(verb);
@@ -543,7 +505,7 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
         if (message.kind() != Message.Kind.REQUEST || message.route() instanceof Route.PassedOn) {
             return; // nobody here waits for an answer
         }
-        fail(pending.remove(message.id(), to), RequestFailure.of(reason, text));
+        ResponseDispatch.fail(pending.remove(message.id(), to), RequestFailure.of(reason, text));
     }
 
     /// Else the node that has asked would wait for its time-out, and never learn why.
@@ -565,32 +527,8 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
 
     private void timedOut(Pending request) {
         timedOut.increment();
-        String text = "%s did not respond to %s in time".formatted(request.to(), request.verb());
-        fail(request, new RequestFailure(RequestFailure.Reason.TIMEOUT, 0, text));
-    }
-
-    private static void fail(@Nullable Pending request, RequestFailure failure) {
-        if (request == null) {
-            return;
-        }
-        Executor executor = request.executor();
-        if (executor == null) {
-            tell(request, failure);
-            return;
-        }
-        try {
-            executor.execute(() -> tell(request, failure));
-        } catch (RejectedExecutionException e) {
-            LOG.warn("Cannot dispatch the failure of {} at {}", request.verb(), request.to(), e);
-        }
-    }
-
-    private static void tell(Pending request, RequestFailure failure) {
-        try {
-            request.handler().onFailure(request.to(), failure);
-        } catch (RuntimeException e) {
-            LOG.error("The failure handler of {} failed", request.verb(), e);
-        }
+        String text = "%s did not respond to %s in time".formatted(request.to, request.verb);
+        ResponseDispatch.fail(request, new RequestFailure(RequestFailure.Reason.TIMEOUT, 0, text));
     }
 
     /// What was sent, received and dropped of each verb.
@@ -617,10 +555,10 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     @Override
     public void close() {
         closed = true;
-        pending.drain(request -> fail(request, CLOSED));
+        pending.drain(request -> ResponseDispatch.fail(request, CLOSED));
     }
 
     private void failClosed(long id) {
-        fail(pending.remove(id), CLOSED);
+        ResponseDispatch.fail(pending.remove(id), CLOSED);
     }
 }

@@ -32,10 +32,10 @@ final class PendingRequests {
     static final class Pending {
         private final long id;
         private final long deadlineNanos;
-        private final Endpoint to;
-        private final Verb verb;
-        private final @Nullable Executor executor;
-        private final ResponseHandler handler;
+        final Endpoint to;
+        final Verb verb;
+        final @Nullable Executor executor;
+        final ResponseHandler handler;
         private @Nullable Pending next; // does not change after it can be seen by others
 
         /// @param executor of the handler; null where the answer arrives
@@ -52,22 +52,6 @@ final class PendingRequests {
             this.verb = verb;
             this.executor = executor;
             this.handler = handler;
-        }
-
-        Endpoint to() {
-            return to;
-        }
-
-        Verb verb() {
-            return verb;
-        }
-
-        @Nullable Executor executor() {
-            return executor;
-        }
-
-        ResponseHandler handler() {
-            return handler;
         }
 
         /// A copy of the list that begins here.

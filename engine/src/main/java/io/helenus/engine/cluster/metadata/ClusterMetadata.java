@@ -51,11 +51,6 @@ public interface ClusterMetadata {
     /// node is in no cluster or ends.
     CompletionStage<Outcome> propose(ClusterPlanner planner);
 
-    /// The same again, after an outcome that was unknown.
-    ///
-    /// @param proposalId that of the first time
-    CompletionStage<Outcome> propose(UUID proposalId, ClusterPlanner planner);
-
     /// Complete when this node has applied an epoch; fails with a
     /// [java.util.concurrent.TimeoutException] if that takes longer.
     CompletionStage<ClusterState> reached(long epoch, long timeoutNanos);

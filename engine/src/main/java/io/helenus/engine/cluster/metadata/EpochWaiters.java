@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
 
 /// The callers that wait until this node has applied an epoch. Confined to the applier executor.
 final class EpochWaiters {
@@ -28,8 +29,14 @@ final class EpochWaiters {
         }
     }
 
-    /// Those who wait for this epoch and have been told something else wait no more.
-    void forgetTold(long epoch) {
+    /// Fails and removes a waiter, unless it is complete.
+    void timeOut(long epoch, long appliedEpoch, CompletableFuture<ClusterState> result) {
+        String text =
+                "Epoch %d was not reached in time, this node is at %d"
+                        .formatted(epoch, appliedEpoch);
+        if (!result.completeExceptionally(new TimeoutException(text))) {
+            return;
+        }
         List<CompletableFuture<ClusterState>> those = waiting.get(epoch);
         if (those != null && those.removeIf(CompletableFuture::isDone) && those.isEmpty()) {
             waiting.remove(epoch);

@@ -1,6 +1,5 @@
 package io.helenus.engine.cluster.metadata;
 
-import io.helenus.engine.cluster.ClusterCodec;
 import io.helenus.engine.cluster.ClusterFormatException;
 import io.helenus.engine.cluster.ClusterNode;
 import io.helenus.engine.cluster.ClusterPlanner;
@@ -19,7 +18,6 @@ import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.error.Callbacks;
-import io.helenus.engine.error.NewerVersionException;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.storage.metadatalog.MetadataHistory;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
@@ -40,9 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -86,13 +82,11 @@ public final class MetadataService implements ClusterMetadata {
     private volatile Consumer<String> onFork = _ -> {};
 
     // Of the owner.
-    private final MetadataLog log;
+    private final AgreementLog log;
     private final Agreement agreement;
     private final NavigableMap<UUID, CompletableFuture<Outcome>> proposals = new TreeMap<>();
-    private final PendingRecords pending;
     private final TreeSet<Endpoint> warned = new TreeSet<>();
     private Runnable onRecovered = () -> {};
-    private boolean writesAgain;
     private long durableEpoch;
     private boolean wakes;
     private long wakeAtNanos;
@@ -112,10 +106,9 @@ public final class MetadataService implements ClusterMetadata {
             Collection<TableSchema> views,
             AgreementSettings settings,
             MetadataEnvironment environment) {
-        this.log = log;
+
         this.identity = identity;
         this.environment = environment;
-        pending = new PendingRecords(log, identity);
         agreement =
                 new Agreement(
                         settings,
@@ -124,6 +117,9 @@ public final class MetadataService implements ClusterMetadata {
                         self,
                         environment.random(),
                         views);
+        this.log =
+                new AgreementLog(
+                        log, identity, agreement, environment.nanoTime(), this::retryWriteLater);
         upgrade = new FeatureLevelUpgrade(this, environment.tasks(), this::runsAtLevel);
         listeners.add(upgrade);
     }
@@ -150,32 +146,8 @@ public final class MetadataService implements ClusterMetadata {
     ///
     /// @throws io.helenus.engine.storage.metadatalog.CorruptMetadataException if that makes no sense
     public void restore(MetadataHistory history) {
-        List<AgreementRecord> records = new ArrayList<>();
-        long offset = 0;
-        AtomicReference<ClusterState> beginning = new AtomicReference<>();
-        try {
-            for (MetadataHistory.AgreedRecords written : history.agreed()) {
-                offset = written.offset();
-                for (ByteBuffer bytes : written.records()) {
-                    records.add(AgreementRecord.of(bytes));
-                }
-            }
-            agreement.restore(
-                    records,
-                    now(),
-                    (before, after) -> {
-                        boolean _ = beginning.compareAndSet(null, before);
-                        history.noteDropped(before.schema(), after.schema());
-                    });
-        } catch (ClusterFormatException e) {
-            if (e.getCause() instanceof NewerVersionException newer) {
-                throw history.newer(offset, newer);
-            }
-            throw history.corrupt(offset, String.valueOf(e.getMessage()));
-        }
-        ClusterState state = agreement.state();
-        current = state;
-        settled = beginning.get() == null ? state : beginning.get();
+        settled = log.restore(history);
+        current = agreement.state();
         cleansUp = true;
         durableEpoch = agreement.epoch();
         appliedEpoch = durableEpoch;
@@ -234,14 +206,7 @@ public final class MetadataService implements ClusterMetadata {
                 boolean _ = result.completeExceptionally(new IOException(why));
                 return;
             }
-            Callbacks.whenComplete(
-                    reached(epoch, timeoutNanos),
-                    (state, failure) -> {
-                        boolean _ =
-                                failure == null
-                                        ? result.complete(state)
-                                        : result.completeExceptionally(failure);
-                    });
+            await(epoch, timeoutNanos, result);
         });
         return result;
     }
@@ -271,10 +236,7 @@ public final class MetadataService implements ClusterMetadata {
                         closed = true;
                         List<CompletableFuture<Outcome>> left = List.copyOf(proposals.values());
                         proposals.clear();
-                        toApplier(() ->
-                                left.forEach(each -> {
-                                    boolean _ = each.completeExceptionally(ended());
-                                }));
+                        toApplier(() -> left.forEach(each -> each.completeExceptionally(ended())));
                         boolean _ = result.complete(true);
                     });
         } catch (RejectedExecutionException e) {
@@ -331,31 +293,17 @@ public final class MetadataService implements ClusterMetadata {
 
     @Override
     public CompletionStage<Outcome> propose(ClusterPlanner planner) {
-        return propose(this::newProposal, planner, false);
-    }
-
-    @Override
-    public CompletionStage<Outcome> propose(UUID proposalId, ClusterPlanner planner) {
-        return propose(() -> proposalId, planner, true);
-    }
-
-    private UUID newProposal() {
-        return new UUID(environment.random().nextLong(), environment.random().nextLong());
-    }
-
-    private CompletionStage<Outcome> propose(
-            Supplier<UUID> proposalId, ClusterPlanner planner, boolean again) {
         CompletableFuture<Outcome> result = new CompletableFuture<>();
         try {
-            environment.owner().execute(() -> begin(proposalId.get(), planner, again, result));
+            environment.owner().execute(() -> begin(planner, result));
         } catch (RejectedExecutionException e) {
             boolean _ = result.completeExceptionally(ended());
         }
         return result;
     }
 
-    private void begin(
-            UUID id, ClusterPlanner planner, boolean again, CompletableFuture<Outcome> result) {
+    private void begin(ClusterPlanner planner, CompletableFuture<Outcome> result) {
+        UUID id = new UUID(environment.random().nextLong(), environment.random().nextLong());
         String wrong = null;
         if (closed) {
             wrong = "The node is shutting down";
@@ -370,10 +318,7 @@ public final class MetadataService implements ClusterMetadata {
         }
         proposals.put(id, result);
         try {
-            run(() ->
-                    again
-                            ? agreement.proposeAgain(id, planner, now())
-                            : agreement.propose(id, planner, now()));
+            run(() -> agreement.propose(id, planner, now()));
         } catch (RuntimeException e) {
             LOG.error("A proposal failed", e);
             proposals.remove(id);
@@ -384,6 +329,11 @@ public final class MetadataService implements ClusterMetadata {
     @Override
     public CompletionStage<ClusterState> reached(long epoch, long timeoutNanos) {
         CompletableFuture<ClusterState> result = new CompletableFuture<>();
+        await(epoch, timeoutNanos, result);
+        return result;
+    }
+
+    private void await(long epoch, long timeoutNanos, CompletableFuture<ClusterState> result) {
         toApplier(() -> {
             ClusterState present = current;
             if (present != null && appliedEpoch >= epoch) {
@@ -391,20 +341,9 @@ public final class MetadataService implements ClusterMetadata {
                 return;
             }
             waiting.add(epoch, result);
-            environment.timer().after(timeoutNanos, () -> toApplier(() -> giveUp(epoch, result)));
+            Runnable timeOut = () -> waiting.timeOut(epoch, appliedEpoch, result);
+            environment.timer().after(timeoutNanos, () -> toApplier(timeOut));
         });
-        return result;
-    }
-
-    private void giveUp(long epoch, CompletableFuture<ClusterState> result) {
-        boolean isLate =
-                result.completeExceptionally(
-                        new TimeoutException(
-                                "Epoch %d was not reached in time, this node is at %d"
-                                        .formatted(epoch, appliedEpoch)));
-        if (isLate) {
-            waiting.forgetTold(epoch);
-        }
     }
 
     @Override
@@ -441,12 +380,7 @@ public final class MetadataService implements ClusterMetadata {
         }
         post(() -> {
             EpochPoll poll =
-                    new EpochPoll(
-                            others,
-                            silent ->
-                                    toApplier(() -> {
-                                        boolean _ = result.complete(silent);
-                                    }));
+                    new EpochPoll(others, silent -> toApplier(() -> result.complete(silent)));
             poll.begin(known.messenger, epoch, timeoutNanos, environment.owner());
         });
         return result;
@@ -591,9 +525,9 @@ public final class MetadataService implements ClusterMetadata {
                 case AgreementEffect.Send(Endpoint to, AgreementMessage message) ->
                         send(to, message);
                 case AgreementEffect.Append(long sequence, AgreementRecord record) ->
-                        pending.add(sequence, record);
+                        log.add(sequence, record);
                 case AgreementEffect.Rewrite(long sequence, List<AgreementRecord> records) -> {
-                    String failure = rewrite(sequence, records);
+                    String failure = log.rewrite(sequence, records, settled, durableEpoch);
                     broken = broken == null ? failure : broken;
                 }
                 case AgreementEffect.Applied(ClusterState before, ClusterState after, _) -> {
@@ -613,7 +547,7 @@ public final class MetadataService implements ClusterMetadata {
         if (broken != null) {
             return agreement.onDiskFailure(broken, now());
         }
-        return write();
+        return log.write();
     }
 
     private void send(Endpoint to, AgreementMessage message) {
@@ -623,7 +557,7 @@ public final class MetadataService implements ClusterMetadata {
             return;
         }
         // The transport drops it rather than deliver it to a release that cannot parse it.
-        int level = Math.max(latestFeatureLevel(), message.raisedFeatureLevel());
+        int level = Math.max(agreement.featureLevel(), message.raisedFeatureLevel());
         int version = Math.max(known.messenger.versionOf(to), FeatureLevel.messagingVersion(level));
         byte[] bytes = AgreementCodec.encode(message, version);
         if (bytes != null) {
@@ -631,80 +565,15 @@ public final class MetadataService implements ClusterMetadata {
         }
     }
 
-    private int latestFeatureLevel() {
-        ClusterState latest = agreement.state();
-        return latest == null ? FeatureLevel.INITIAL : latest.featureLevel();
+    private void retryWriteLater() {
+        environment.timer().after(WRITE_AGAIN_NANOS, () -> post(() -> run(log::retry)));
     }
 
     private void answer(UUID id, Outcome outcome) {
         CompletableFuture<Outcome> result = proposals.remove(id);
         if (result != null) {
-            toApplier(() -> {
-                boolean _ = result.complete(outcome);
-            });
+            toApplier(() -> result.complete(outcome));
         }
-    }
-
-    /// @return why what is on disk is not known, or null if it is
-    private @Nullable String rewrite(long sequence, List<AgreementRecord> records) {
-        List<AgreementRecord> content = new ArrayList<>(records);
-        ClusterState done = settled;
-        if (done != null && done.epoch() < agreement.epoch()) {
-            // Or a crash would leave the files of tables that nobody remembers.
-            content.addFirst(
-                    new AgreementRecord.Snapshot(ByteBuffer.wrap(ClusterCodec.encode(done))));
-        }
-        // Nothing is in it that is not in the file there is: then that may stay in use.
-        boolean isNews = durableEpoch != agreement.epoch() || !pending.isEmpty();
-        try {
-            pending.rewrite(content, latestFeatureLevel());
-        } catch (IOException e) {
-            LOG.error("{} could not be rewritten", log.describe(), e);
-            if (isNews || !log.isWhole()) {
-                return String.valueOf(e.getMessage());
-            }
-        }
-        pending.rewritten(sequence);
-        return null;
-    }
-
-    /// Forces what is to be written.
-    private List<AgreementEffect> write() {
-        if (pending.isEmpty()) {
-            return List.of();
-        }
-        long forced;
-        try {
-            forced = pending.force();
-        } catch (IOException e) {
-            return notWritten(e);
-        }
-        return agreement.onForced(forced, now());
-    }
-
-    private List<AgreementEffect> notWritten(IOException failure) {
-        String why = String.valueOf(failure.getMessage());
-        if (!log.isWhole()) {
-            pending.forget();
-            return agreement.onDiskFailure(why, now());
-        }
-        long only = pending.only();
-        if (only != 0 && agreement.mayTakeBack(only)) {
-            LOG.error("{} could not be written", log.describe(), failure);
-            pending.forget();
-            return agreement.onNotWritten(only, why, now());
-        }
-        LOG.error("{} could not be written; retrying", log.describe(), failure);
-        if (!writesAgain) {
-            writesAgain = true;
-            environment.timer().after(WRITE_AGAIN_NANOS, () -> post(() -> run(this::again)));
-        }
-        return agreement.onWriteDelayed(why, now());
-    }
-
-    private List<AgreementEffect> again() {
-        writesAgain = false;
-        return write();
     }
 
     // ---- on the applier

@@ -9,7 +9,7 @@
 /// | `MemberBalancer` | spreads the metadata members, and replaces one that stays down |
 /// | `QuorumRecovery` | installs new members after their majority is lost for good |
 /// | `RestoreGuard` | keeps a restored node from voting until it has recovered its votes |
-/// | `PendingRecords` | the records for the next fsync; belongs to the owner thread |
+/// | `AgreementLog` | replays, appends and fsyncs the records of the log file; belongs to the owner thread |
 /// | `EpochWaiters` | the callers that wait for an epoch; belongs to the applier thread |
 /// | `EpochPoll` | waits for schema agreement at the end of a DDL statement |
 /// | `MetadataEnvironment` | the service's dependencies |

@@ -68,8 +68,7 @@ final class EarlierLevelMetadataTest {
     void itIsWrittenAsTheGoldenFile(int level) throws IOException {
         ClusterState state = snapshot(level);
         try (MetadataLog log = MetadataLog.open(new NioMetadataFiles(directory), new Random(1))) {
-            PendingRecords records =
-                    new PendingRecords(log, new NodeIdentity(host(1), "Test", List.of()));
+            NodeIdentity identity = new NodeIdentity(host(1), "Test", List.of());
             records.rewrite(
                     List.of(
                             new AgreementRecord.Snapshot(

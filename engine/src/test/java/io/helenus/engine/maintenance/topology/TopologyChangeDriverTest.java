@@ -78,11 +78,6 @@ final class TopologyChangeDriverTest {
         }
 
         @Override
-        public CompletionStage<Outcome> propose(UUID proposalId, ClusterPlanner planner) {
-            return propose(planner);
-        }
-
-        @Override
         public UUID hostId() {
             return JOINING;
         }

@@ -1,0 +1,175 @@
+package io.helenus.engine.cluster.metadata;
+
+import io.helenus.engine.cluster.ClusterCodec;
+import io.helenus.engine.cluster.ClusterFormatException;
+import io.helenus.engine.cluster.ClusterState;
+import io.helenus.engine.cluster.agreement.Agreement;
+import io.helenus.engine.cluster.agreement.AgreementEffect;
+import io.helenus.engine.cluster.agreement.AgreementRecord;
+import io.helenus.engine.error.NewerVersionException;
+import io.helenus.engine.storage.metadatalog.MetadataHistory;
+import io.helenus.engine.storage.metadatalog.MetadataLog;
+import io.helenus.engine.storage.metadatalog.MetadataRecord;
+import io.helenus.engine.storage.metadatalog.NodeIdentity;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Stores the records of the consensus state machine in the metadata log, several with one fsync, and reports the result
+/// to the state machine. Confined to the metadata service's owner executor.
+final class AgreementLog {
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataService.class);
+
+    private final MetadataLog log;
+    private final NodeIdentity identity;
+    private final Agreement agreement;
+    private final LongSupplier nanoTime;
+    private final Runnable retryLater;
+    private final List<ByteBuffer> unwritten = new ArrayList<>();
+    private long first; // sequence
+    private long last; // sequence, 0 if everything is durable
+    private boolean writesAgain;
+
+    /// @param retryLater schedules a call of [#retry]
+    AgreementLog(
+            MetadataLog log,
+            NodeIdentity identity,
+            Agreement agreement,
+            LongSupplier nanoTime,
+            Runnable retryLater) {
+        this.log = log;
+        this.identity = identity;
+        this.agreement = agreement;
+        this.nanoTime = nanoTime;
+        this.retryLater = retryLater;
+    }
+
+    /// Replays the stored records into the state machine.
+    ///
+    /// @return the oldest state in the log
+    @Nullable ClusterState restore(MetadataHistory history) {
+        List<AgreementRecord> records = new ArrayList<>();
+        long offset = 0;
+        AtomicReference<ClusterState> beginning = new AtomicReference<>();
+        try {
+            for (MetadataHistory.AgreedRecords written : history.agreed()) {
+                offset = written.offset();
+                for (ByteBuffer bytes : written.records()) {
+                    records.add(AgreementRecord.of(bytes));
+                }
+            }
+            agreement.restore(
+                    records,
+                    nanoTime.getAsLong(),
+                    (before, after) -> {
+                        boolean _ = beginning.compareAndSet(null, before);
+                        history.noteDropped(before.schema(), after.schema());
+                    });
+        } catch (ClusterFormatException e) {
+            if (e.getCause() instanceof NewerVersionException newer) {
+                throw history.newer(offset, newer);
+            }
+            throw history.corrupt(offset, String.valueOf(e.getMessage()));
+        }
+        return beginning.get() == null ? agreement.state() : beginning.get();
+    }
+
+    void add(long sequence, AgreementRecord record) {
+        unwritten.add(ByteBuffer.wrap(record.toBytes()));
+        note(sequence);
+    }
+
+    private void note(long sequence) {
+        first = last == 0 ? sequence : first;
+        last = sequence;
+    }
+
+    /// @param done the latest state whose consequences are all carried out
+    /// @return why what is on disk is not known, or null if it is
+    @Nullable String rewrite(
+            long sequence,
+            List<AgreementRecord> records,
+            @Nullable ClusterState done,
+            long durableEpoch) {
+        List<AgreementRecord> content = new ArrayList<>(records);
+
+        if (done != null && done.epoch() < agreement.epoch()) {
+            // Or a crash would leave the files of tables that nobody remembers.
+            content.addFirst(
+                    new AgreementRecord.Snapshot(ByteBuffer.wrap(ClusterCodec.encode(done))));
+        }
+        // Nothing is in it that is not in the file there is: then that may stay in use.
+        boolean isNews = durableEpoch != agreement.epoch() || last != 0;
+        List<ByteBuffer> bytes =
+                content.stream().map(each -> ByteBuffer.wrap(each.toBytes())).toList();
+        try {
+            log.rewrite(
+                    List.of(
+                            new MetadataRecord.Identity(identity),
+                            new MetadataRecord.Agreed(bytes)),
+                    agreement.featureLevel());
+            unwritten.clear(); // the snapshot includes them
+        } catch (IOException e) {
+            LOG.error("{} could not be rewritten", log.describe(), e);
+            if (isNews || !log.isWhole()) {
+                return String.valueOf(e.getMessage());
+            }
+        }
+        note(sequence);
+        return null;
+    }
+
+    /// Writes and fsyncs the pending records.
+    List<AgreementEffect> write() {
+        if (last == 0) {
+            return List.of();
+        }
+        try {
+            if (!unwritten.isEmpty()) {
+                log.append(new MetadataRecord.Agreed(unwritten));
+            }
+        } catch (IOException e) {
+            return notWritten(e);
+        }
+        long durable = last;
+        forget();
+        return agreement.onForced(durable, nanoTime.getAsLong());
+    }
+
+    private List<AgreementEffect> notWritten(IOException failure) {
+        String why = String.valueOf(failure.getMessage());
+        if (!log.isWhole()) {
+            forget();
+            return agreement.onDiskFailure(why, nanoTime.getAsLong());
+        }
+        long only = first == last ? last : 0;
+        if (only != 0 && agreement.mayTakeBack(only)) {
+            LOG.error("{} could not be written", log.describe(), failure);
+            forget();
+            return agreement.onNotWritten(only, why, nanoTime.getAsLong());
+        }
+        LOG.error("{} could not be written; retrying", log.describe(), failure);
+        if (!writesAgain) {
+            writesAgain = true;
+            retryLater.run();
+        }
+        return agreement.onWriteDelayed(why, nanoTime.getAsLong());
+    }
+
+    List<AgreementEffect> retry() {
+        writesAgain = false;
+        return write();
+    }
+
+    private void forget() {
+        unwritten.clear();
+        first = 0;
+        last = 0;
+    }
+}
