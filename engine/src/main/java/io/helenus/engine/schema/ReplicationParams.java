@@ -4,13 +4,19 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.gossip.ring.ReplicationStrategy;
 import java.util.Collections;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The replication strategy and replication factors of a keyspace. Immutable, compared by value.
-public final class ReplicationParams {
+///
+/// @param factor copies of each row, for SimpleStrategy
+/// @param factorByDatacenter copies of each row in each datacenter, for NetworkTopologyStrategy
+public record ReplicationParams(
+        Strategy strategy,
+        int factor,
+        SortedMap<String, Integer> factorByDatacenter,
+        boolean sloppyQuorum) {
     /// Cassandra's replication strategies, by the names of their classes.
     public enum Strategy {
         SIMPLE("SimpleStrategy"),
@@ -67,20 +73,8 @@ public final class ReplicationParams {
     public static final ReplicationParams LOCAL =
             new ReplicationParams(Strategy.LOCAL, 0, new TreeMap<>(), false);
 
-    private final Strategy strategy;
-    private final int factor;
-    private final SortedMap<String, Integer> factorByDatacenter;
-    private final boolean sloppyQuorum;
-
-    private ReplicationParams(
-            Strategy strategy,
-            int factor,
-            SortedMap<String, Integer> factorByDatacenter,
-            boolean sloppyQuorum) {
-        this.sloppyQuorum = sloppyQuorum;
-        this.strategy = strategy;
-        this.factor = factor;
-        this.factorByDatacenter = Collections.unmodifiableSortedMap(factorByDatacenter);
+    public ReplicationParams {
+        factorByDatacenter = Collections.unmodifiableSortedMap(factorByDatacenter);
     }
 
     public static ReplicationParams simple(int factor) {
@@ -130,20 +124,6 @@ public final class ReplicationParams {
         } catch (NumberFormatException e) {
             throw CqlException.config("For input string: \"" + text + "\"");
         }
-    }
-
-    public Strategy strategy() {
-        return strategy;
-    }
-
-    /// Copies of each row, for SimpleStrategy.
-    public int factor() {
-        return factor;
-    }
-
-    /// Copies of each row in each datacenter, for NetworkTopologyStrategy.
-    public SortedMap<String, Integer> factorByDatacenter() {
-        return factorByDatacenter;
     }
 
     /// Whether other nodes take writes for replicas that are down, and count for them.
@@ -196,20 +176,6 @@ public final class ReplicationParams {
             map.put(SLOPPY_QUORUM, YES);
         }
         return map;
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ReplicationParams that
-                && strategy == that.strategy
-                && factor == that.factor
-                && sloppyQuorum == that.sloppyQuorum
-                && factorByDatacenter.equals(that.factorByDatacenter);
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(strategy, factor, factorByDatacenter, sloppyQuorum);
     }
 
     @Override

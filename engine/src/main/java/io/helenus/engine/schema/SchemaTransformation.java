@@ -14,33 +14,64 @@ import org.jspecify.annotations.Nullable;
 /// restart.
 ///
 /// Applying it to any other schema is a bug, and fails.
-public sealed interface SchemaTransformation
-        permits SchemaTransformation.CreateKeyspace,
-                SchemaTransformation.AlterKeyspace,
-                SchemaTransformation.DropKeyspace,
-                SchemaTransformation.CreateTable,
-                SchemaTransformation.AddColumns,
-                SchemaTransformation.DropColumns,
-                SchemaTransformation.RenameColumns,
-                SchemaTransformation.AlterOptions,
-                SchemaTransformation.AlterMask,
-                SchemaTransformation.UpdateRestore,
-                SchemaTransformation.TruncateTable,
-                SchemaTransformation.DropTable,
-                SchemaTransformation.CreateIndex,
-                SchemaTransformation.DropIndex,
-                SchemaTransformation.CreateType,
-                SchemaTransformation.AddField,
-                SchemaTransformation.RenameFields,
-                SchemaTransformation.DropType,
-                FunctionTransformation {
+public sealed interface SchemaTransformation {
     String keyspace();
 
-    /// What the statement's own client is told.
+    /// The result for the statement's client.
     SchemaChange change();
 
     /// The keyspace afterwards, null if there is none.
     @Nullable KeyspaceSchema applyTo(@Nullable KeyspaceSchema before);
+
+    /// A change of an existing table.
+    sealed interface TableUpdate extends SchemaTransformation {
+        String table();
+
+        KeyspaceSchema alter(KeyspaceSchema before, TableSchema old);
+
+        @Override
+        default SchemaChange change() {
+            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace(), table());
+        }
+
+        @Override
+        default KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
+            return alter(existing(before, this), existingTable(before, table(), this));
+        }
+    }
+
+    /// A change of an existing user type.
+    sealed interface TypeUpdate extends SchemaTransformation {
+        String type();
+
+        UserType alter(UserType old);
+
+        @Override
+        default SchemaChange change() {
+            return SchemaChange.of(Kind.UPDATED, Target.TYPE, keyspace(), type());
+        }
+
+        @Override
+        default KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
+            return existing(before, this).withType(alter(existingType(before, type(), this)));
+        }
+    }
+
+    /// A change of the functions and aggregates of a keyspace.
+    sealed interface FunctionTransformation extends SchemaTransformation {
+        FunctionCatalog alter(FunctionCatalog functions);
+
+        @Override
+        default String keyspace() {
+            return change().keyspace();
+        }
+
+        @Override
+        default KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
+            KeyspaceSchema old = existing(before, this);
+            return old.withFunctions(alter(old.functions()));
+        }
+    }
 
     record CreateKeyspace(String keyspace, ReplicationParams replication, boolean durableWrites)
             implements SchemaTransformation {
@@ -104,7 +135,7 @@ public sealed interface SchemaTransformation
     /// @param hasReturning whether some had been dropped, and have the number again that they had then
     record AddColumns(
             String keyspace, String table, List<ColumnSchema> columns, boolean hasReturning)
-            implements SchemaTransformation {
+            implements TableUpdate {
         public AddColumns {
             columns = List.copyOf(columns);
         }
@@ -114,14 +145,7 @@ public sealed interface SchemaTransformation
         }
 
         @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
-
-        @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
-            KeyspaceSchema keyspace = existing(before, this);
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
             TableSchema.Builder builder = old.toBuilder();
             for (ColumnSchema column : columns) {
                 DroppedColumn returning = hasReturning ? old.returning(column.name()) : null;
@@ -132,8 +156,8 @@ public sealed interface SchemaTransformation
                         "a column id is not new");
                 builder.column(column);
             }
-            KeyspaceSchema after = keyspace.withTable(builder.build());
-            for (TableSchema view : keyspace.viewsOf(old)) {
+            KeyspaceSchema after = before.withTable(builder.build());
+            for (TableSchema view : before.viewsOf(old)) {
                 after = after.withTable(withAll(view));
             }
             return after;
@@ -152,26 +176,21 @@ public sealed interface SchemaTransformation
     }
 
     record DropColumns(String keyspace, String table, List<DroppedColumn> columns)
-            implements SchemaTransformation {
+            implements TableUpdate {
         public DropColumns {
             columns = List.copyOf(columns);
         }
 
         @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
-
-        @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema.Builder builder = existingTable(before, table, this).toBuilder();
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
+            TableSchema.Builder builder = old.toBuilder();
             columns.forEach(builder::drop);
-            return existing(before, this).withTable(builder.build());
+            return before.withTable(builder.build());
         }
     }
 
     record RenameColumns(String keyspace, String table, List<Rename> renames)
-            implements SchemaTransformation {
+            implements TableUpdate {
         public RenameColumns {
             renames = List.copyOf(renames);
         }
@@ -180,14 +199,8 @@ public sealed interface SchemaTransformation
         public record Rename(String from, String to) {}
 
         @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
-
-        @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
-            return withViews(existing(before, this), old, this::renamed);
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
+            return withViews(before, old, this::renamed);
         }
 
         /// Views have all columns that can be renamed.
@@ -199,33 +212,23 @@ public sealed interface SchemaTransformation
     }
 
     record AlterOptions(String keyspace, String table, TableOptions options)
-            implements SchemaTransformation {
-        @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
+            implements TableUpdate {
 
         @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
-            return existing(before, this).withTable(old.toBuilder().options(options).build());
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
+            return before.withTable(old.toBuilder().options(options).build());
         }
     }
 
     /// @param column its name
     /// @param mask null for none
     record AlterMask(String keyspace, String table, String column, @Nullable MaskSchema mask)
-            implements SchemaTransformation {
-        @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
+            implements TableUpdate {
 
         @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
             require(old.column(column) != null, this, "there is no such column");
-            return withViews(existing(before, this), old, this::masked);
+            return withViews(before, old, this::masked);
         }
 
         /// Views need not have the column.
@@ -236,38 +239,27 @@ public sealed interface SchemaTransformation
 
     /// Records the progress or the end of a restore, or the start of one into an existing table.
     record UpdateRestore(String keyspace, String table, TableRestore restore)
-            implements SchemaTransformation {
-        @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
+            implements TableUpdate {
 
         @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
             require(
                     old.isIncomplete() || restore.parallel() != null,
                     this,
                     "the table is not being restored");
-            return existing(before, this).withTable(old.toBuilder().restore(restore).build());
+            return before.withTable(old.toBuilder().restore(restore).build());
         }
     }
 
     /// Ends the incarnation of a table and of its materialized views.
     ///
     /// @param incarnation the epoch of the schema that results
-    record TruncateTable(String keyspace, String table, long incarnation)
-            implements SchemaTransformation {
-        @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
+    record TruncateTable(String keyspace, String table, long incarnation) implements TableUpdate {
 
         @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
             require(incarnation > old.incarnation(), this, "the incarnation is not new");
-            return existing(before, this).withIncarnation(old, incarnation);
+            return before.withIncarnation(old, incarnation);
         }
     }
 
@@ -284,33 +276,22 @@ public sealed interface SchemaTransformation
         }
     }
 
-    record CreateIndex(String keyspace, String table, IndexSchema index)
-            implements SchemaTransformation {
-        @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
+    record CreateIndex(String keyspace, String table, IndexSchema index) implements TableUpdate {
 
         @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
             require(index.id() >= old.nextIndexId(), this, "the index's id is not new");
-            return existing(before, this).withTable(old.toBuilder().index(index).build());
+            return before.withTable(old.toBuilder().index(index).build());
         }
     }
 
     /// @param index its name
-    record DropIndex(String keyspace, String table, String index) implements SchemaTransformation {
-        @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TABLE, keyspace, table);
-        }
+    record DropIndex(String keyspace, String table, String index) implements TableUpdate {
 
         @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            TableSchema old = existingTable(before, table, this);
+        public KeyspaceSchema alter(KeyspaceSchema before, TableSchema old) {
             require(old.indexes().containsKey(index), this, "there is no such index");
-            return existing(before, this).withTable(old.toBuilder().dropIndex(index).build());
+            return before.withTable(old.toBuilder().dropIndex(index).build());
         }
     }
 
@@ -334,41 +315,28 @@ public sealed interface SchemaTransformation
     }
 
     record AddField(String keyspace, String type, String field, CqlType fieldType)
-            implements SchemaTransformation {
-        @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TYPE, keyspace, type);
-        }
+            implements TypeUpdate {
 
         @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            UserType old = existingType(before, type, this);
+        public UserType alter(UserType old) {
             List<String> names = new ArrayList<>(old.fieldNames());
             List<CqlType> types = new ArrayList<>(old.fieldTypes());
             names.add(field);
             types.add(fieldType);
-            return existing(before, this)
-                    .withType(new UserType(keyspace, type, names, types, false));
+            return new UserType(keyspace, type, names, types, false);
         }
     }
 
     /// @param fieldNames of all fields, in their order
     record RenameFields(String keyspace, String type, List<String> fieldNames)
-            implements SchemaTransformation {
+            implements TypeUpdate {
         public RenameFields {
             fieldNames = List.copyOf(fieldNames);
         }
 
         @Override
-        public SchemaChange change() {
-            return SchemaChange.of(Kind.UPDATED, Target.TYPE, keyspace, type);
-        }
-
-        @Override
-        public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
-            UserType old = existingType(before, type, this);
-            return existing(before, this)
-                    .withType(new UserType(keyspace, type, fieldNames, old.fieldTypes(), false));
+        public UserType alter(UserType old) {
+            return new UserType(keyspace, type, fieldNames, old.fieldTypes(), false);
         }
     }
 
@@ -382,6 +350,74 @@ public sealed interface SchemaTransformation
         public KeyspaceSchema applyTo(@Nullable KeyspaceSchema before) {
             require(existingType(before, type, this).name().equals(type), this, "another type");
             return existing(before, this).withoutType(type);
+        }
+    }
+
+    /// @param replaces whether there is one with its signature, which goes
+    record CreateFunction(FunctionSchema function, boolean replaces)
+            implements FunctionTransformation {
+
+        @Override
+        public SchemaChange change() {
+            return SchemaChange.ofFunction(replaces ? Kind.UPDATED : Kind.CREATED, function);
+        }
+
+        @Override
+        public FunctionCatalog alter(FunctionCatalog functions) {
+            require(
+                    functions.functions().containsKey(function.signature()) == replaces,
+                    this,
+                    "it has other functions");
+            return functions.with(function);
+        }
+    }
+
+    record DropFunction(FunctionSchema function) implements FunctionTransformation {
+
+        @Override
+        public SchemaChange change() {
+            return SchemaChange.ofFunction(Kind.DROPPED, function);
+        }
+
+        @Override
+        public FunctionCatalog alter(FunctionCatalog functions) {
+            FunctionSignature signature = function.signature();
+            require(functions.functions().containsKey(signature), this, "it has other functions");
+            return functions.without(signature);
+        }
+    }
+
+    /// @param replaces whether there is one with its signature, which goes
+    record CreateAggregate(AggregateSchema aggregate, boolean replaces)
+            implements FunctionTransformation {
+
+        @Override
+        public SchemaChange change() {
+            return SchemaChange.ofAggregate(replaces ? Kind.UPDATED : Kind.CREATED, aggregate);
+        }
+
+        @Override
+        public FunctionCatalog alter(FunctionCatalog functions) {
+            require(
+                    functions.aggregates().containsKey(aggregate.signature()) == replaces,
+                    this,
+                    "it has other functions");
+            return functions.with(aggregate);
+        }
+    }
+
+    record DropAggregate(AggregateSchema aggregate) implements FunctionTransformation {
+
+        @Override
+        public SchemaChange change() {
+            return SchemaChange.ofAggregate(Kind.DROPPED, aggregate);
+        }
+
+        @Override
+        public FunctionCatalog alter(FunctionCatalog functions) {
+            FunctionSignature signature = aggregate.signature();
+            require(functions.aggregates().containsKey(signature), this, "it has other functions");
+            return functions.without(signature);
         }
     }
 

@@ -9,7 +9,6 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.AggregateSchema;
 import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.FunctionSignature;
-import io.helenus.engine.schema.FunctionTransformation;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
 import io.helenus.engine.schema.SchemaTransformation;
@@ -21,20 +20,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE and DROP AGGREGATE.
-final class AggregateDdl {
-    private final Schema schema;
-    private final FunctionSupport support;
-
-    AggregateDdl(Schema schema, FunctionSupport support) {
-        this.schema = schema;
-        this.support = support;
-    }
+record AggregateDdl(Schema schema, FunctionSupport support) {
 
     @Nullable SchemaTransformation create(String keyspaceName, CreateAggregate create) {
         String name = create.name().name().text();
         create.argumentTypes().forEach(TypeNames::checkFreezing);
         TypeNames.checkFreezing(create.stateType());
-        FunctionDdl.requireModifiable(keyspaceName);
+        DdlChecks.requireUserKeyspace(keyspaceName);
         FunctionDdl.requireName("Aggregate", name);
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         if (keyspace == null) {
@@ -87,7 +79,7 @@ final class AggregateDdl {
                                         existing.returnType().cqlName()));
             }
         }
-        return new FunctionTransformation.CreateAggregate(aggregate, existing != null);
+        return new SchemaTransformation.CreateAggregate(aggregate, existing != null);
     }
 
     private static FunctionSchema stateFunction(
@@ -166,16 +158,14 @@ final class AggregateDdl {
                         ? null
                         : keyspace.functions().aggregates().get(signature);
         if (aggregate == null) {
-            if (drop.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid(
+            return DdlChecks.skipOrFail(
+                    drop.ifExists(),
                     "Aggregate '%s.%s%s' doesn't exist"
                             .formatted(
                                     keyspaceName,
                                     name,
                                     FunctionDdl.arguments(drop.argumentTypes())));
         }
-        return new FunctionTransformation.DropAggregate(aggregate);
+        return new SchemaTransformation.DropAggregate(aggregate);
     }
 }

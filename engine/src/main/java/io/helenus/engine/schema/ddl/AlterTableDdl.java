@@ -37,20 +37,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// ALTER TABLE.
-final class AlterTableDdl {
+record AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
     static final String STATIC_WITHOUT_CLUSTERING =
             "Static columns are only useful (and thus allowed) if the table has at least one"
                     + " clustering column";
-
-    private final Schema schema;
-    private final DdlContext context;
-    private final Consumer<String> warnings;
-
-    AlterTableDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
-        this.schema = schema;
-        this.context = context;
-        this.warnings = warnings;
-    }
 
     @Nullable SchemaTransformation plan(String keyspaceName, AlterTable alter) {
         String name = alter.name().name().text();
@@ -62,10 +52,8 @@ final class AlterTableDdl {
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         TableSchema table = keyspace == null ? null : keyspace.table(name);
         if (keyspace == null || table == null) {
-            if (alter.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid("Table '%s.%s' doesn't exist".formatted(keyspaceName, name));
+            return DdlChecks.skipOrFail(
+                    alter.ifExists(), "Table '%s.%s' doesn't exist".formatted(keyspaceName, name));
         }
         if (table.isView()) {
             throw CqlException.invalid(
@@ -262,10 +250,8 @@ final class AlterTableDdl {
             TableSchema table, SchemaStatement.AlterColumnMask alter) {
         ColumnSchema column = table.seenColumn(alter.column().text());
         if (column == null) {
-            if (alter.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid(
+            return DdlChecks.skipOrFail(
+                    alter.ifExists(),
                     "Column with name '%s' doesn't exist on table '%s'"
                             .formatted(alter.column().text(), table.name()));
         }

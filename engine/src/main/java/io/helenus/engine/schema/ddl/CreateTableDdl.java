@@ -64,10 +64,7 @@ final class CreateTableDdl {
     @Nullable SchemaTransformation plan() {
         PrimaryKey primaryKey = checkText();
         DdlAnalyzer.requireModifiable(keyspace, "CREATE", "<all tables in " + keyspace + ">");
-        KeyspaceSchema into = schema.keyspace(keyspace);
-        if (into == null) {
-            throw CqlException.invalid("Keyspace '" + keyspace + "' doesn't exist");
-        }
+        KeyspaceSchema into = DdlChecks.requireKeyspace(schema, keyspace);
         if (into.table(name) != null) {
             if (create.ifNotExists()) {
                 return null;

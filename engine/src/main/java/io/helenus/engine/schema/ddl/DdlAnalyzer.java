@@ -101,10 +101,13 @@ public final class DdlAnalyzer {
             case DropView drop ->
                     new ViewDdl(schema, context, warnings).drop(keyspace(drop.name()), drop);
             case DropTrigger drop ->
-                    absent(
+                    DdlChecks.skipOrFail(
                             drop.ifExists(),
-                            "Trigger '" + drop.name() + "' on '%s' doesn't exist",
-                            drop.table());
+                            "Trigger '%s' on '%s.%s' doesn't exist"
+                                    .formatted(
+                                            drop.name(),
+                                            keyspace(drop.table()),
+                                            drop.table().name()));
         };
     }
 
@@ -115,10 +118,8 @@ public final class DdlAnalyzer {
         KeyspaceSchema from = schema.keyspace(keyspace);
         TableSchema known = from == null ? null : from.table(table);
         if (from == null || known == null) {
-            if (drop.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid("Table '%s.%s' doesn't exist".formatted(keyspace, table));
+            return DdlChecks.skipOrFail(
+                    drop.ifExists(), "Table '%s.%s' doesn't exist".formatted(keyspace, table));
         }
         ViewDdl.requireDroppable(from, known);
         return new SchemaTransformation.DropTable(keyspace, table);
@@ -128,16 +129,6 @@ public final class DdlAnalyzer {
         String keyspace = keyspace(name);
         requireModifiable(keyspace, "CREATE", "<all tables in " + keyspace + ">");
         return CqlException.invalid(feature + " are not supported");
-    }
-
-    /// There are none of these, so this is all that can be said about any of them.
-    private @Nullable SchemaTransformation absent(
-            boolean ifExists, String message, QualifiedName name) {
-        String keyspace = keyspace(name);
-        if (ifExists) {
-            return null;
-        }
-        throw CqlException.invalid(message.formatted(keyspace + "." + name.name()));
     }
 
     /// Known without a schema, so that it can be said when a statement is prepared.

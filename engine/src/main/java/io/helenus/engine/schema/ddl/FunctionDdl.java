@@ -8,10 +8,8 @@ import io.helenus.engine.schema.AggregateSchema;
 import io.helenus.engine.schema.FunctionCatalog;
 import io.helenus.engine.schema.FunctionSchema;
 import io.helenus.engine.schema.FunctionSignature;
-import io.helenus.engine.schema.FunctionTransformation;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.TypeNames;
@@ -23,24 +21,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE and DROP FUNCTION, and what [AggregateDdl] has in common with them.
-final class FunctionDdl {
+record FunctionDdl(Schema schema, FunctionSupport support) {
     private static final String OTHER_LANGUAGE =
             "Currently only Java UDFs are available in Cassandra. For more information -"
                     + " CASSANDRA-18252 and CASSANDRA-17281";
-
-    private final Schema schema;
-    private final FunctionSupport support;
-
-    FunctionDdl(Schema schema, FunctionSupport support) {
-        this.schema = schema;
-        this.support = support;
-    }
 
     @Nullable SchemaTransformation create(String keyspaceName, CreateFunction create) {
         String name = create.name().name().text();
         create.arguments().forEach(argument -> TypeNames.checkFreezing(argument.type()));
         TypeNames.checkFreezing(create.returnType());
-        requireModifiable(keyspaceName);
+        DdlChecks.requireUserKeyspace(keyspaceName);
         requireName("Function", create.name().name().text());
         requireOneDirective(create.orReplace(), create.ifNotExists());
         if (!support.isEnabled()) {
@@ -60,10 +50,7 @@ final class FunctionDdl {
                 create.arguments().stream().map(argument -> argument.type()).toList();
         argumentTypes.forEach(type -> requireNotFrozen("Argument", type));
         requireNotFrozen("Return type", create.returnType());
-        KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
-        if (keyspace == null) {
-            throw CqlException.invalid("Keyspace '" + keyspaceName + "' doesn't exist");
-        }
+        KeyspaceSchema keyspace = DdlChecks.requireKeyspace(schema, keyspaceName);
         TypeNames types = new TypeNames(keyspace);
         FunctionSchema function =
                 new FunctionSchema(
@@ -89,7 +76,7 @@ final class FunctionDdl {
             }
             requireReplaceable(existing, function);
         }
-        return new FunctionTransformation.CreateFunction(function, existing != null);
+        return new SchemaTransformation.CreateFunction(function, existing != null);
     }
 
     private static void requireReplaceable(FunctionSchema existing, FunctionSchema function) {
@@ -123,10 +110,7 @@ final class FunctionDdl {
         FunctionCatalog catalog = keyspace == null ? FunctionCatalog.EMPTY : keyspace.functions();
         FunctionSchema function = signature == null ? null : catalog.functions().get(signature);
         if (keyspace == null || function == null || signature == null) {
-            if (drop.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid("Function '" + shown + "' doesn't exist");
+            return DdlChecks.skipOrFail(drop.ifExists(), "Function '" + shown + "' doesn't exist");
         }
         List<AggregateSchema> using = catalog.aggregatesUsing(signature);
         if (!using.isEmpty()) {
@@ -139,7 +123,7 @@ final class FunctionDdl {
                                             .collect(Collectors.joining(", "))));
         }
         requireMasksNothing(keyspace, function, shown);
-        return new FunctionTransformation.DropFunction(function);
+        return new SchemaTransformation.DropFunction(function);
     }
 
     private static void requireMasksNothing(
@@ -186,12 +170,6 @@ final class FunctionDdl {
     static void requireName(String kind, String name) {
         if (name.indexOf('/') >= 0 || name.indexOf('[') >= 0 || name.indexOf(']') >= 0) {
             throw CqlException.invalid("%s name '%s' is invalid".formatted(kind, name));
-        }
-    }
-
-    static void requireModifiable(String keyspace) {
-        if (SchemaNames.isLocalSystem(keyspace) || SchemaNames.isVirtualSystem(keyspace)) {
-            throw CqlException.invalid("System keyspace '" + keyspace + "' is not user-modifiable");
         }
     }
 

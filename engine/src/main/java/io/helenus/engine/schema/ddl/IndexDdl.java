@@ -12,7 +12,6 @@ import io.helenus.engine.schema.IndexTarget;
 import io.helenus.engine.schema.IndexTarget.Part;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableSchema;
 import io.helenus.engine.schema.options.Properties;
@@ -33,7 +32,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE INDEX and DROP INDEX.
-final class IndexDdl {
+record IndexDdl(Schema schema, Consumer<String> warnings) {
     private static final String OPTIONS = "options";
     private static final String LEGACY = "legacy_local_table";
     private static final Pattern NO_WORD = Pattern.compile("\\W");
@@ -42,14 +41,6 @@ final class IndexDdl {
     /// Of columns with custom indexes: a schema from here can be restored in a Cassandra, too.
     private static final int COLUMN_LENGTH_MAX = 48;
 
-    private final Schema schema;
-    private final Consumer<String> warnings;
-
-    IndexDdl(Schema schema, Consumer<String> warnings) {
-        this.schema = schema;
-        this.warnings = warnings;
-    }
-
     @Nullable SchemaTransformation create(String keyspaceName, CreateIndex create) {
         String tableName = create.table().name().text();
         DdlAnalyzer.requireModifiable(
@@ -57,10 +48,7 @@ final class IndexDdl {
         Map<String, String> options = options(create);
         String indexClass = create.indexClass() == null ? LEGACY : create.indexClass();
         boolean custom = create.custom() || !indexClass.equalsIgnoreCase(LEGACY);
-        KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
-        if (keyspace == null) {
-            throw CqlException.invalid("Keyspace '%s' doesn't exist".formatted(keyspaceName));
-        }
+        KeyspaceSchema keyspace = DdlChecks.requireKeyspace(schema, keyspaceName);
         TableSchema table = keyspace.table(tableName);
         if (table == null) {
             throw CqlException.invalid("Table '%s' doesn't exist".formatted(tableName));
@@ -71,10 +59,8 @@ final class IndexDdl {
         table.requireComplete();
         Identifier said = create.name();
         if (said != null && tableOf(keyspace, said.text()) != null) {
-            if (create.ifNotExists()) {
-                return null;
-            }
-            throw CqlException.invalid("Index '%s' already exists".formatted(said.text()));
+            return DdlChecks.skipOrFail(
+                    create.ifNotExists(), "Index '%s' already exists".formatted(said.text()));
         }
         if (table.isCounter()) {
             throw CqlException.invalid("Secondary indexes on counter tables aren't supported");
@@ -85,10 +71,8 @@ final class IndexDdl {
         IndexSchema made = index(table, name, targets, custom ? indexClass : null, options);
         for (IndexSchema known : table.indexes().values()) {
             if (isSame(known, made)) {
-                if (create.ifNotExists()) {
-                    return null;
-                }
-                throw CqlException.invalid(
+                return DdlChecks.skipOrFail(
+                        create.ifNotExists(),
                         "Index %s is a duplicate of existing index %s"
                                 .formatted(name, known.name()));
             }
@@ -286,18 +270,12 @@ final class IndexDdl {
 
     @Nullable SchemaTransformation drop(String keyspaceName, DropIndex drop) {
         String name = drop.name().name().text();
-        if (SchemaNames.isLocalSystem(keyspaceName) || SchemaNames.isVirtualSystem(keyspaceName)) {
-            throw CqlException.invalid(
-                    "System keyspace '%s' is not user-modifiable".formatted(keyspaceName));
-        }
+        DdlChecks.requireUserKeyspace(keyspaceName);
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         TableSchema table = keyspace == null ? null : tableOf(keyspace, name);
         if (table == null) {
-            if (drop.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid(
-                    "Index '%s.%s' doesn't exist'".formatted(keyspaceName, name));
+            return DdlChecks.skipOrFail(
+                    drop.ifExists(), "Index '%s.%s' doesn't exist'".formatted(keyspaceName, name));
         }
         return new SchemaTransformation.DropIndex(keyspaceName, table.name(), name);
     }

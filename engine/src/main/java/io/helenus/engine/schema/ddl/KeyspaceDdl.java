@@ -7,7 +7,6 @@ import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.options.Properties;
 import java.util.Map;
@@ -16,29 +15,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE, ALTER and DROP KEYSPACE.
-final class KeyspaceDdl {
+record KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
     private static final String REPLICATION = "replication";
     private static final String DURABLE_WRITES = "durable_writes";
     private static final String SLOPPY_QUORUM = "sloppy_quorum";
     private static final String CLASS = "class";
     private static final Set<String> KNOWN = Set.of(REPLICATION, DURABLE_WRITES, SLOPPY_QUORUM);
 
-    private final Schema schema;
-    private final DdlContext context;
-    private final Consumer<String> warnings;
-
-    KeyspaceDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
-        this.schema = schema;
-        this.context = context;
-        this.warnings = warnings;
-    }
-
     @Nullable SchemaTransformation create(CreateKeyspace create) {
         String name = create.name().text();
         DdlAnalyzer.requireName(name);
-        if (SchemaNames.isLocalSystem(name) || SchemaNames.isVirtualSystem(name)) {
-            throw CqlException.invalid("System keyspace '" + name + "' is not user-modifiable");
-        }
+        DdlChecks.requireUserKeyspace(name);
         Properties properties = properties(Properties.of(create.properties()));
         Map<String, String> replication = properties.map(REPLICATION);
         if (replication == null) {
@@ -92,10 +79,7 @@ final class KeyspaceDdl {
     }
 
     private static @Nullable SchemaTransformation absent(String name, boolean ifExists) {
-        if (ifExists) {
-            return null;
-        }
-        throw CqlException.invalid("Keyspace '" + name + "' doesn't exist");
+        return DdlChecks.skipOrFail(ifExists, "Keyspace '" + name + "' doesn't exist");
     }
 
     private static Properties properties(Properties properties) {

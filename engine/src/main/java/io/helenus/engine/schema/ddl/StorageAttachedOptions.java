@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /// Validates the target and the options of a storage-attached index.
-final class StorageAttachedOptions {
+record StorageAttachedOptions(TableSchema table, List<IndexTarget> targets) {
     /// In any case of letters, unlike the class itself.
     private static final Set<String> SHORT_NAMES = Set.of("sai", "storageattachedindex");
 
@@ -26,14 +26,6 @@ final class StorageAttachedOptions {
 
     /// How texts are compared.
     private static final List<String> ANALYSIS = List.of("case_sensitive", "normalize", "ascii");
-
-    private final TableSchema table;
-    private final List<IndexTarget> targets;
-
-    StorageAttachedOptions(TableSchema table, List<IndexTarget> targets) {
-        this.table = table;
-        this.targets = targets;
-    }
 
     /// @param index not in the table yet
     void check(IndexSchema index, String indexClass, Consumer<String> warnings) {

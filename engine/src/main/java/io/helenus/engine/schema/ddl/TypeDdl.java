@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE, ALTER and DROP TYPE.
-final class TypeDdl {
+record TypeDdl(Schema schema) {
     /// Words that the language may need for types of its own.
     private static final Set<String> RESERVED =
             Set.of(
@@ -42,12 +42,6 @@ final class TypeDdl {
                     "macaddr",
                     "bitstring");
 
-    private final Schema schema;
-
-    TypeDdl(Schema schema) {
-        this.schema = schema;
-    }
-
     @Nullable SchemaTransformation create(String keyspaceName, CreateType create) {
         String name = create.name().name().text();
         if (RESERVED.contains(name)) {
@@ -56,15 +50,10 @@ final class TypeDdl {
         create.fields().forEach(field -> TypeNames.checkFreezing(field.type()));
         DdlAnalyzer.requireModifiable(
                 keyspaceName, "CREATE", "<all tables in " + keyspaceName + ">");
-        KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
-        if (keyspace == null) {
-            throw CqlException.invalid("Keyspace '" + keyspaceName + "' doesn't exist");
-        }
+        KeyspaceSchema keyspace = DdlChecks.requireKeyspace(schema, keyspaceName);
         if (keyspace.type(name) != null) {
-            if (create.ifNotExists()) {
-                return null;
-            }
-            throw CqlException.invalid("A user type with name '" + name + "' already exists");
+            return DdlChecks.skipOrFail(
+                    create.ifNotExists(), "A user type with name '" + name + "' already exists");
         }
         Set<String> seen = new HashSet<>();
         for (FieldDefinition field : create.fields()) {
@@ -105,10 +94,8 @@ final class TypeDdl {
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         UserType type = keyspace == null ? null : keyspace.type(name);
         if (keyspace == null || type == null) {
-            if (alter.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid("Type %s.%s doesn't exist".formatted(keyspaceName, name));
+            return DdlChecks.skipOrFail(
+                    alter.ifExists(), "Type %s.%s doesn't exist".formatted(keyspaceName, name));
         }
         SchemaTransformation change =
                 switch (alter.change()) {
@@ -129,10 +116,8 @@ final class TypeDdl {
         String field = add.field().name().text();
         checkFieldType(add.field().type());
         if (type.fieldIndex(field) >= 0) {
-            if (add.ifNotExists()) {
-                return null;
-            }
-            throw CqlException.invalid(
+            return DdlChecks.skipOrFail(
+                    add.ifNotExists(),
                     "Cannot add field %s to type %s: a field with name %s already exists"
                             .formatted(field, qualified(type), field));
         }
@@ -221,10 +206,8 @@ final class TypeDdl {
         DdlAnalyzer.requireModifiable(keyspaceName, "DROP", "<all tables in " + keyspaceName + ">");
         KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
         if (keyspace == null || keyspace.type(name) == null) {
-            if (drop.ifExists()) {
-                return null;
-            }
-            throw CqlException.invalid("Type '%s.%s' doesn't exist".formatted(keyspaceName, name));
+            return DdlChecks.skipOrFail(
+                    drop.ifExists(), "Type '%s.%s' doesn't exist".formatted(keyspaceName, name));
         }
         String using = "Cannot drop user type '%s.%s' as it is still used by %s %s";
         String functions = String.join(", ", keyspace.functions().namesUsing(name));

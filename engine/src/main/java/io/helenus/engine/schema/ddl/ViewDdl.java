@@ -10,7 +10,6 @@ import io.helenus.cql.ast.SchemaStatement.DropView;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.schema.KeyspaceSchema;
 import io.helenus.engine.schema.Schema;
-import io.helenus.engine.schema.SchemaNames;
 import io.helenus.engine.schema.SchemaTransformation;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.schema.TableSchema;
@@ -22,20 +21,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// CREATE, ALTER and DROP MATERIALIZED VIEW.
-final class ViewDdl {
+record ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
     /// In the words of Apache Cassandra, which tools look for.
     private static final String WARNING =
             "Materialized views are experimental and are not recommended for production use.";
-
-    private final Schema schema;
-    private final DdlContext context;
-    private final Consumer<String> warnings;
-
-    ViewDdl(Schema schema, DdlContext context, Consumer<String> warnings) {
-        this.schema = schema;
-        this.context = context;
-        this.warnings = warnings;
-    }
 
     @Nullable SchemaTransformation create(String keyspaceName, CreateView create) {
         String name = create.name().name().text();
@@ -52,10 +41,7 @@ final class ViewDdl {
             throw CqlException.invalid(
                     "Materialized views are disabled. Enable in helenus.yaml to use.");
         }
-        KeyspaceSchema keyspace = schema.keyspace(keyspaceName);
-        if (keyspace == null) {
-            throw CqlException.invalid("Keyspace '%s' doesn't exist".formatted(keyspaceName));
-        }
+        KeyspaceSchema keyspace = DdlChecks.requireKeyspace(schema, keyspaceName);
         warnings.accept(WARNING);
         TableSchema base = keyspace.table(baseName);
         if (base == null || base.isView()) {
@@ -169,10 +155,7 @@ final class ViewDdl {
     }
 
     @Nullable SchemaTransformation drop(String keyspace, DropView drop) {
-        if (SchemaNames.isLocalSystem(keyspace) || SchemaNames.isVirtualSystem(keyspace)) {
-            throw CqlException.invalid(
-                    "System keyspace '%s' is not user-modifiable".formatted(keyspace));
-        }
+        DdlChecks.requireUserKeyspace(keyspace);
         TableSchema view = existing(keyspace, drop.name(), drop.ifExists());
         return view == null ? null : new SchemaTransformation.DropTable(keyspace, view.name());
     }
