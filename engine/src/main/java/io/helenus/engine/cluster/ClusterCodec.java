@@ -191,14 +191,10 @@ public final class ClusterCodec {
                 .uuid(state.lastProposer())
                 .list(state.nodes().values(), ClusterOutput::node)
                 .list(state.members(), ClusterOutput::uuid)
-                .list(
-                        state.recentProposals().entrySet(),
-                        (out, each) -> out.uuid(each.getKey()).i64(each.getValue()))
+                .map(state.recentProposals(), ClusterOutput::uuid, ClusterOutput::i64)
                 .bytes(StoredSchema.encode(state.schema()))
-                .u8(state.hasRowsPlaced() ? 1 : 0)
-                .list(
-                        state.relocations().entrySet(),
-                        (out, each) -> relocation(out, each.getKey(), each.getValue()));
+                .bool(state.hasRowsPlaced())
+                .map(state.relocations(), ClusterOutput::text, ClusterCodec::relocation);
         if (state.featureLevel() >= FeatureLevel.THREE) {
             writeLevelThree(all, state);
         }
@@ -218,12 +214,9 @@ public final class ClusterCodec {
         RoleCodec.write(out, state.roles());
     }
 
-    private static void relocation(ClusterOutput out, String keyspace, Relocation relocation) {
-        out.text(keyspace)
-                .u8(relocation.hasMoved() ? 1 : 0)
-                .list(
-                        relocation.before().stored().entrySet(),
-                        (to, option) -> to.text(option.getKey()).text(option.getValue()));
+    private static void relocation(ClusterOutput out, Relocation relocation) {
+        out.bool(relocation.hasMoved())
+                .map(relocation.before().stored(), ClusterOutput::text, ClusterOutput::text);
     }
 
     /// @param views tables of `system_views`, which are code

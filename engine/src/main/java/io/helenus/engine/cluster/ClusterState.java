@@ -9,7 +9,6 @@ import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
 import io.helenus.gossip.ring.Ring;
 import io.helenus.gossip.ring.RingChange;
-import io.helenus.sstable.model.ByteWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -383,10 +382,7 @@ public final class ClusterState {
     }
 
     private UUID nextHash(LogEntry entry) {
-        ByteWriter all = new ByteWriter();
-        all.writeLong(hash.getMostSignificantBits()).writeLong(hash.getLeastSignificantBits());
-        all.writeBytes(new ClusterOutput().entry(entry).toBytes());
-        return UUID.nameUUIDFromBytes(all.toArray());
+        return UUID.nameUUIDFromBytes(new ClusterOutput().uuid(hash).entry(entry).toBytes());
     }
 
     ClusterNode require(UUID hostId) {

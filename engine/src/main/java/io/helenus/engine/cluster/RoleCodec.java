@@ -61,16 +61,12 @@ public final class RoleCodec {
     static ClusterOutput write(ClusterOutput out, RoleCatalog catalog) {
         return out.i64(catalog.lastId())
                 .list(catalog.roles().values(), RoleCodec::role)
-                .list(catalog.identities().entrySet(), RoleCodec::pair)
+                .map(catalog.identities(), ClusterOutput::text, ClusterOutput::text)
                 .list(
                         catalog.cidrGroups().entrySet(),
                         (to, each) -> group(to, each.getKey(), each.getValue()))
                 .list(catalog.serviceLevels().values(), RoleCodec::serviceLevel)
-                .list(catalog.attachments().entrySet(), RoleCodec::pair);
-    }
-
-    private static void pair(ClusterOutput out, Map.Entry<String, String> entry) {
-        out.text(entry.getKey()).text(entry.getValue());
+                .map(catalog.attachments(), ClusterOutput::text, ClusterOutput::text);
     }
 
     static RoleCatalog readCatalog(ClusterInput in) {
@@ -172,8 +168,8 @@ public final class RoleCodec {
         String hash = role.passwordHash();
         out.text(role.name())
                 .text(hash == null ? "" : hash)
-                .u8(role.canLogin() ? 1 : 0)
-                .u8(role.superuser() ? 1 : 0)
+                .bool(role.canLogin())
+                .bool(role.superuser())
                 .list(role.datacenters(), ClusterOutput::text)
                 .list(role.cidrGroups(), ClusterOutput::text);
     }

@@ -67,12 +67,8 @@ final class TopologyCodec {
     }
 
     static void write(ClusterOutput out, TopologyOperations operations) {
-        out.list(
-                        operations.inProgress().entrySet(),
-                        (to, each) -> write(to.uuid(each.getKey()), each.getValue()))
-                .list(
-                        operations.abortEpochs().entrySet(),
-                        (to, each) -> to.uuid(each.getKey()).i64(each.getValue()))
+        out.map(operations.inProgress(), ClusterOutput::uuid, TopologyCodec::write)
+                .map(operations.abortEpochs(), ClusterOutput::uuid, ClusterOutput::i64)
                 .list(operations.lost(), ClusterOutput::uuid);
     }
 
@@ -81,7 +77,7 @@ final class TopologyCodec {
             case NodeOperation.Replacement(UUID replaced) -> out.u8(1).uuid(replaced);
             case NodeOperation.Removal(UUID coordinator) -> out.u8(2).uuid(coordinator);
             case NodeOperation.Move(long otherToken, boolean hasStreamed) ->
-                    out.u8(3).i64(otherToken).u8(hasStreamed ? 1 : 0);
+                    out.u8(3).i64(otherToken).bool(hasStreamed);
         }
     }
 

@@ -2,6 +2,7 @@ package io.helenus.engine.schema;
 
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
+import io.helenus.engine.util.binary.Binary;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,12 +52,7 @@ public record AggregateSchema(
     }
 
     public byte @Nullable [] initialBytes() {
-        if (initialState == null) {
-            return null;
-        }
-        byte[] bytes = new byte[initialState.remaining()];
-        initialState.duplicate().get(bytes);
-        return bytes;
+        return initialState == null ? null : Binary.copy(initialState);
     }
 
     boolean referencesUserType(String type) {

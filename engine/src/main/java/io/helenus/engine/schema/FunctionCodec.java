@@ -16,12 +16,9 @@ final class FunctionCodec {
     }
 
     static void write(FunctionSchema function, SchemaOutput out) {
-        out.string(function.name()).i32(function.argumentNames().size());
-        for (int i = 0; i < function.argumentNames().size(); i++) {
-            out.string(function.argumentNames().get(i))
-                    .string(function.argumentTypes().get(i).cqlName());
-        }
-        out.string(function.returnType().cqlName())
+        out.string(function.name())
+                .fields(function.argumentNames(), function.argumentTypes())
+                .string(function.returnType().cqlName())
                 .bool(function.calledOnNullInput())
                 .string(FunctionSchema.LANGUAGE)
                 .string(function.body());

@@ -1,7 +1,6 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.types.CqlType;
-import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -23,7 +22,7 @@ final class MaskCodec {
     static ByteBuffer masks(Collection<ColumnSchema> columns) {
         List<ColumnSchema> masked =
                 columns.stream().filter(column -> column.mask() != null).toList();
-        SchemaOutput out = new SchemaOutput(new ByteWriter());
+        SchemaOutput out = new SchemaOutput();
         out.list(masked, (to, column) -> write(column.mask(), to.u16(column.id())));
         return ByteBuffer.wrap(out.toBytes());
     }

@@ -4,6 +4,7 @@ import static io.helenus.engine.types.Names.maybeQuote;
 
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
+import io.helenus.engine.util.binary.Binary;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -27,12 +28,7 @@ public record MaskSchema(String keyspace, String function, List<Argument> argume
         }
 
         public byte @Nullable [] bytes() {
-            if (value == null) {
-                return null;
-            }
-            byte[] bytes = new byte[value.remaining()];
-            value.duplicate().get(bytes);
-            return bytes;
+            return value == null ? null : Binary.copy(value);
         }
 
         private String literal() {

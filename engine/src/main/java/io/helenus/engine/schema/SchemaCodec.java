@@ -25,7 +25,6 @@ import io.helenus.engine.schema.SchemaTransformation.RenameFields;
 import io.helenus.engine.schema.SchemaTransformation.TruncateTable;
 import io.helenus.engine.schema.SchemaTransformation.UpdateRestore;
 import io.helenus.engine.types.UserType;
-import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
@@ -107,7 +106,7 @@ public final class SchemaCodec {
     private SchemaCodec() {}
 
     public static byte[] encode(SchemaTransformation transformation) {
-        SchemaOutput out = new SchemaOutput(new ByteWriter());
+        SchemaOutput out = new SchemaOutput();
         List<TableSchema> tables =
                 transformation instanceof CreateTable(TableSchema table)
                         ? List.of(table)
@@ -291,9 +290,7 @@ public final class SchemaCodec {
 
     /// The version that follows: an MD5 of the one before, the epoch and the transformation.
     static UUID nextVersion(UUID before, long epoch, byte[] transformation) {
-        ByteWriter all = new ByteWriter();
-        all.writeLong(before.getMostSignificantBits()).writeLong(before.getLeastSignificantBits());
-        all.writeLong(epoch).writeBytes(transformation);
-        return UUID.nameUUIDFromBytes(all.toArray());
+        return UUID.nameUUIDFromBytes(
+                new SchemaOutput().uuid(before).i64(epoch).raw(transformation).toBytes());
     }
 }

@@ -1,6 +1,7 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.types.NativeType;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -112,8 +113,7 @@ public final class SchemaHeader {
         storedClustering(table).stream().skip(table.clustering().size()).forEach(columns::add);
         ByteWriter out = new ByteWriter(256);
         out.writeByte(VERSION);
-        out.writeLong(table.id().getMostSignificantBits());
-        out.writeLong(table.id().getLeastSignificantBits());
+        Binary.writeUuid(out, table.id());
         writeString(out, table.keyspace());
         writeString(out, table.name());
         out.writeShort(columns.size());
@@ -240,7 +240,7 @@ public final class SchemaHeader {
                         "Schema header of version %d, this build reads %d"
                                 .formatted(version, VERSION));
             }
-            UUID id = new UUID(in.getLong(), in.getLong());
+            UUID id = Binary.readUuid(in);
             String keyspace = readString(in);
             String table = readString(in);
             int count = Short.toUnsignedInt(in.getShort());

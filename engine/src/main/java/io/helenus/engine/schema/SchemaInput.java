@@ -5,6 +5,7 @@ import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.InvalidValueException;
 import io.helenus.engine.types.UserType;
 import io.helenus.engine.types.definition.TypeParser;
+import io.helenus.engine.util.binary.Binary;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -93,9 +94,7 @@ final class SchemaInput {
 
     byte[] bytes() {
         ByteBuffer part = take(i32());
-        byte[] bytes = new byte[part.remaining()];
-        part.get(bytes);
-        return bytes;
+        return Binary.copy(part);
     }
 
     String string() {

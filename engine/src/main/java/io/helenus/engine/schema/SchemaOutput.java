@@ -1,83 +1,24 @@
 package io.helenus.engine.schema;
 
+import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.UserType;
-import io.helenus.sstable.model.ByteWriter;
-import java.nio.ByteBuffer;
+import io.helenus.engine.util.binary.BinaryOutput;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
-import java.util.function.BiConsumer;
 
 /// Encodes the parts of the [SchemaCodec] format.
-final class SchemaOutput {
-    private final ByteWriter out;
-
-    SchemaOutput(ByteWriter out) {
-        this.out = out;
-    }
-
-    byte[] toBytes() {
-        return out.toArray();
-    }
-
-    /// What was written before.
-    SchemaOutput written(ByteBuffer bytes) {
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.duplicate().get(copy);
-        out.writeBytes(copy);
-        return this;
-    }
-
-    SchemaOutput u8(int value) {
-        out.writeByte(value);
-        return this;
-    }
-
-    SchemaOutput u16(int value) {
-        out.writeShort(value);
-        return this;
-    }
-
-    SchemaOutput i32(int value) {
-        out.writeInt(value);
-        return this;
-    }
-
-    SchemaOutput i64(long value) {
-        out.writeLong(value);
-        return this;
-    }
-
-    SchemaOutput uuid(UUID value) {
-        return i64(value.getMostSignificantBits()).i64(value.getLeastSignificantBits());
-    }
-
-    SchemaOutput bool(boolean value) {
-        return u8(value ? 1 : 0);
-    }
+final class SchemaOutput extends BinaryOutput<SchemaOutput> {
 
     SchemaOutput string(String value) {
-        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        out.writeInt(bytes.length).writeBytes(bytes);
-        return this;
+        return bytes(value.getBytes(StandardCharsets.UTF_8));
     }
 
-    SchemaOutput bytes(ByteBuffer value) {
-        return i32(value.remaining()).written(value);
-    }
-
-    <T> SchemaOutput list(Collection<T> items, BiConsumer<SchemaOutput, T> writer) {
-        out.writeInt(items.size());
-        items.forEach(item -> writer.accept(this, item));
-        return this;
-    }
-
-    SchemaOutput map(Map<String, String> map) {
-        return list(
-                map.entrySet(), (to, entry) -> to.string(entry.getKey()).string(entry.getValue()));
+    SchemaOutput map(Map<?, ?> map) {
+        return map(
+                map,
+                (to, key) -> to.string(key.toString()),
+                (to, value) -> to.string(value.toString()));
     }
 
     SchemaOutput params(ReplicationParams replication, boolean durableWrites) {
@@ -85,16 +26,15 @@ final class SchemaOutput {
     }
 
     SchemaOutput userType(UserType type) {
-        List<Integer> positions = new ArrayList<>();
-        for (int i = 0; i < type.fieldNames().size(); i++) {
-            positions.add(i);
+        return string(type.name()).fields(type.fieldNames(), type.fieldTypes());
+    }
+
+    SchemaOutput fields(List<String> names, List<CqlType> types) {
+        i32(names.size());
+        for (int i = 0; i < names.size(); i++) {
+            string(names.get(i)).string(types.get(i).cqlName());
         }
-        return string(type.name())
-                .list(
-                        positions,
-                        (to, at) ->
-                                to.string(type.fieldNames().get(at))
-                                        .string(type.fieldTypes().get(at).cqlName()));
+        return this;
     }
 
     SchemaOutput column(ColumnSchema column) {
@@ -115,22 +55,13 @@ final class SchemaOutput {
     }
 
     SchemaOutput options(TableOptions options) {
-        Map<String, Object> shown = options.asStored();
-        return list(
-                shown.entrySet(),
-                (to, entry) -> {
-                    to.string(entry.getKey());
-                    if (entry.getValue() instanceof Map<?, ?> map) {
-                        to.bool(true)
-                                .list(
-                                        map.entrySet(),
-                                        (into, e) ->
-                                                into.string(e.getKey().toString())
-                                                        .string(e.getValue().toString()));
-                    } else {
-                        to.bool(false).string(entry.getValue().toString());
-                    }
-                });
+        return map(options.asStored(), SchemaOutput::string, SchemaOutput::option);
+    }
+
+    private SchemaOutput option(Object value) {
+        return value instanceof Map<?, ?> map
+                ? bool(true).map(map)
+                : bool(false).string(value.toString());
     }
 
     SchemaOutput table(TableSchema table) {

@@ -1,7 +1,6 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.error.NewerVersionException;
-import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -92,7 +91,7 @@ final class TableAdditions {
             }
             ViewSchema view = table.view();
             if (view != null) {
-                SchemaOutput bytes = new SchemaOutput(new ByteWriter());
+                SchemaOutput bytes = new SchemaOutput();
                 bytes.view(view);
                 additions.add(new Addition(table.id(), VIEW, ByteBuffer.wrap(bytes.toBytes())));
             }
@@ -108,7 +107,7 @@ final class TableAdditions {
             }
             TableRestore restore = table.restore();
             if (restore != null) {
-                SchemaOutput bytes = new SchemaOutput(new ByteWriter());
+                SchemaOutput bytes = new SchemaOutput();
                 restore.write(bytes);
                 additions.add(new Addition(table.id(), RESTORE, ByteBuffer.wrap(bytes.toBytes())));
             }
@@ -124,7 +123,7 @@ final class TableAdditions {
     }
 
     private static Addition indexes(TableSchema table) {
-        SchemaOutput out = new SchemaOutput(new ByteWriter());
+        SchemaOutput out = new SchemaOutput();
         out.i32(table.nextIndexId()).list(table.indexes().values(), TableAdditions::write);
         return new Addition(table.id(), INDEXES, ByteBuffer.wrap(out.toBytes()));
     }
@@ -138,7 +137,7 @@ final class TableAdditions {
     }
 
     private static Addition functions(KeyspaceSchema keyspace) {
-        SchemaOutput out = new SchemaOutput(new ByteWriter());
+        SchemaOutput out = new SchemaOutput();
         out.string(keyspace.name());
         FunctionCodec.write(keyspace.functions(), out);
         return new Addition(NO_TABLE, FUNCTIONS, ByteBuffer.wrap(out.toBytes()));

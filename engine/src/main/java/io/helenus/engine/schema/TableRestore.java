@@ -130,7 +130,7 @@ public record TableRestore(
                         share.checkpoint.write(to.uuid(each.getKey()).uuid(share.ranges));
                         to.bool(share.isDone);
                     });
-            out.list(lagging.entrySet(), (to, each) -> to.uuid(each.getKey()).i64(each.getValue()));
+            out.map(lagging, SchemaOutput::uuid, SchemaOutput::i64);
             out.list(damaged, SchemaOutput::string);
         }
 

@@ -3,6 +3,7 @@ package io.helenus.engine.schema;
 import io.helenus.engine.types.CqlType;
 import io.helenus.engine.types.Elements;
 import io.helenus.engine.types.MapType;
+import io.helenus.engine.util.binary.Binary;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -112,8 +113,6 @@ public final class ViewFilter {
     }
 
     private static byte[] bytes(ByteBuffer value) {
-        byte[] copy = new byte[value.remaining()];
-        value.duplicate().get(copy);
-        return copy;
+        return Binary.copy(value);
     }
 }

@@ -1,7 +1,6 @@
 package io.helenus.engine.schema;
 
 import io.helenus.engine.error.NewerVersionException;
-import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +14,7 @@ public final class WholeSchemaCodec {
     /// neither written nor read again each time.
     private record Unaltered(KeyspaceSchema keyspace, ByteBuffer bytes) {
         private static Unaltered of(KeyspaceSchema keyspace) {
-            byte[] bytes = new SchemaOutput(new ByteWriter()).keyspace(keyspace).toBytes();
+            byte[] bytes = new SchemaOutput().keyspace(keyspace).toBytes();
             return new Unaltered(keyspace, ByteBuffer.wrap(bytes));
         }
     }
@@ -28,7 +27,7 @@ public final class WholeSchemaCodec {
     }
 
     public byte[] encode(Schema schema) {
-        SchemaOutput out = new SchemaOutput(new ByteWriter());
+        SchemaOutput out = new SchemaOutput();
         List<KeyspaceSchema> keyspaces =
                 schema.keyspaces().values().stream()
                         .filter(keyspace -> !isCode(keyspace.name()))
@@ -50,7 +49,7 @@ public final class WholeSchemaCodec {
     private void write(SchemaOutput out, KeyspaceSchema keyspace) {
         for (Unaltered ours : replicated) {
             if (ours.keyspace == keyspace) {
-                out.written(ours.bytes);
+                out.raw(ours.bytes.array());
                 return;
             }
         }

@@ -1,12 +1,10 @@
 package io.helenus.engine.cluster.metadata;
 
 import io.helenus.engine.cluster.ClusterNode;
-import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
-import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;
@@ -48,28 +46,18 @@ public final class EpochPoll {
                     encode(epoch),
                     timeoutNanos,
                     owner,
-                    new Answer(node));
+                    ResponseHandler.of(_ -> confirmed(node), why -> failed(node, why)));
         }
     }
 
-    private final class Answer implements ResponseHandler {
-        private final ClusterNode node;
+    private void confirmed(ClusterNode node) {
+        silent.remove(node.hostId());
+        count();
+    }
 
-        Answer(ClusterNode node) {
-            this.node = node;
-        }
-
-        @Override
-        public void onResponse(Endpoint from, Message response) {
-            silent.remove(node.hostId());
-            count();
-        }
-
-        @Override
-        public void onFailure(Endpoint from, RequestFailure failure) {
-            LOG.debug("{} did not report its epoch: {}", from, failure);
-            count();
-        }
+    private void failed(ClusterNode node, RequestFailure failure) {
+        LOG.debug("{} did not report its epoch: {}", node.endpoint(), failure);
+        count();
     }
 
     private void count() {

@@ -2,10 +2,8 @@ package io.helenus.engine.maintenance.activation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
-import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.messaging.Verb;
@@ -13,7 +11,6 @@ import io.helenus.engine.cluster.metadata.ClusterMetadata;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.replication.batchlog.Batchlog;
 import io.helenus.engine.replication.hints.Hints;
-import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.Objects;
@@ -73,17 +70,13 @@ final class WriteDrain {
                         MessagingVersion.V6,
                         ByteBuffer.allocate(Long.BYTES).putLong(0, epoch),
                         Verb.DRAIN_WRITES.lifeNanos(),
-                        new ResponseHandler() {
-                            @Override
-                            public void onResponse(Endpoint from, Message response) {
-                                obstacle.complete(UTF_8.decode(response.payload()).toString());
-                            }
-
-                            @Override
-                            public void onFailure(Endpoint from, RequestFailure failure) {
-                                obstacle.complete("did not respond (%s)".formatted(failure.text()));
-                            }
-                        });
+                        ResponseHandler.of(
+                                response ->
+                                        obstacle.complete(
+                                                UTF_8.decode(response.payload()).toString()),
+                                failure ->
+                                        obstacle.complete(
+                                                "did not respond (%s)".formatted(failure.text()))));
         return obstacle;
     }
 

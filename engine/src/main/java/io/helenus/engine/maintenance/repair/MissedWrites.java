@@ -1,9 +1,7 @@
 package io.helenus.engine.maintenance.repair;
 
-import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Messenger;
-import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ReplicaNode;
@@ -11,7 +9,6 @@ import io.helenus.engine.maintenance.repair.merkle.RepairEnvironment;
 import io.helenus.engine.util.background.BackgroundTask;
 import io.helenus.engine.util.background.BackgroundTasks;
 import io.helenus.engine.util.background.Next;
-import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Set;
@@ -78,25 +75,9 @@ final class MissedWrites {
                         MessagingVersion.V4,
                         ByteBuffer.allocate(0),
                         environment.timeouts().write().toNanos(),
-                        new Acknowledgement(host));
+                        ResponseHandler.of(_ -> {}, _ -> add(host)));
             }
         }
         return hosts.isEmpty() ? Next.IDLE : Next.after(CHECK_NANOS);
-    }
-
-    private final class Acknowledgement implements ResponseHandler {
-        private final UUID host;
-
-        Acknowledgement(UUID host) {
-            this.host = host;
-        }
-
-        @Override
-        public void onResponse(Endpoint from, Message response) {}
-
-        @Override
-        public void onFailure(Endpoint from, RequestFailure failure) {
-            add(host);
-        }
     }
 }

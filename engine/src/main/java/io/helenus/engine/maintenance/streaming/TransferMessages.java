@@ -1,5 +1,6 @@
 package io.helenus.engine.maintenance.streaming;
 
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -30,15 +31,14 @@ final class TransferMessages {
     record Selection(UUID table, RangeSet ranges, boolean acceptsIncomplete) {
         ByteBuffer encode() {
             ByteWriter out = new ByteWriter();
-            out.writeLong(table.getMostSignificantBits())
-                    .writeLong(table.getLeastSignificantBits());
+            Binary.writeUuid(out, table);
             out.writeByte(acceptsIncomplete ? 1 : 0).writeInt(ranges.ranges().size());
             ranges.ranges().forEach(range -> out.writeLong(range.left()).writeLong(range.right()));
-            return wrap(out);
+            return Binary.wrap(out);
         }
 
         static Selection decode(ByteBuffer in) {
-            UUID table = new UUID(in.getLong(), in.getLong());
+            UUID table = Binary.readUuid(in);
             boolean acceptsIncomplete = in.get() != 0;
             List<TokenRange> ranges = new ArrayList<>();
             for (int i = count(in, RANGE_BYTES); i > 0; i--) {
@@ -54,7 +54,7 @@ final class TransferMessages {
             out.writeLong(size.range().left()).writeLong(size.range().right());
             out.writeLong(size.bytes());
         }
-        return wrap(out);
+        return Binary.wrap(out);
     }
 
     static List<SizedRange> decodeSizes(ByteBuffer in) {
@@ -70,7 +70,7 @@ final class TransferMessages {
     /// @param truncatedNanosAgo [Long#MAX_VALUE] if the source's process has not truncated the table
     record Opened(long session, int files, long truncatedNanosAgo) {
         ByteBuffer encode() {
-            return wrap(
+            return Binary.wrap(
                     new ByteWriter()
                             .writeLong(session)
                             .writeInt(files)
@@ -88,7 +88,8 @@ final class TransferMessages {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     record Read(long session, int file, byte[] position) {
         ByteBuffer encode() {
-            return wrap(writeBytes(new ByteWriter().writeLong(session).writeInt(file), position));
+            return Binary.wrap(
+                    writeBytes(new ByteWriter().writeLong(session).writeInt(file), position));
         }
 
         static Read decode(ByteBuffer in) {
@@ -109,7 +110,7 @@ final class TransferMessages {
 
         static ByteBuffer finish(ByteWriter begun, byte[] schemaHeader, byte[] next) {
             begun.setInt(0, begun.length() - Integer.BYTES);
-            return wrap(writeBytes(writeBytes(begun, schemaHeader), next));
+            return Binary.wrap(writeBytes(writeBytes(begun, schemaHeader), next));
         }
 
         static Chunk decode(ByteBuffer in) {
@@ -126,7 +127,7 @@ final class TransferMessages {
             out.writeInt(each.tablesLeft());
             writeBytes(out, each.obstacle().getBytes(StandardCharsets.UTF_8));
         }
-        return wrap(out);
+        return Binary.wrap(out);
     }
 
     static List<TransferProgress> decodeProgress(ByteBuffer in) {
@@ -163,9 +164,5 @@ final class TransferMessages {
 
     private static ByteWriter writeBytes(ByteWriter out, byte[] bytes) {
         return out.writeInt(bytes.length).writeBytes(bytes);
-    }
-
-    private static ByteBuffer wrap(ByteWriter out) {
-        return ByteBuffer.wrap(out.array(), 0, out.length());
     }
 }

@@ -11,6 +11,7 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.write.ReplayWriter;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -104,8 +105,7 @@ public final class HintSender {
         } else if (holders.isEmpty()) {
             answer.notNow();
         } else {
-            byte[] bytes = new byte[payload.remaining()];
-            payload.duplicate().get(bytes);
+            byte[] bytes = Binary.copy(payload);
             calls.keepAt(
                     holders.get(random.nextInt(holders.size())),
                     to,

@@ -5,6 +5,7 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.replication.changefeed.horizon.ChangeHold;
 import io.helenus.engine.replication.changefeed.horizon.ChangeHolds;
 import io.helenus.engine.replication.changefeed.horizon.ChangeOrder;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
@@ -30,7 +31,7 @@ public final class LwtHolds {
         return subject -> {
             ByteBuffer in = ByteBuffer.wrap(subject);
             ConsistencyLevel level = Objects.requireNonNull(ConsistencyLevel.of(in.get()));
-            ReplicatedTable table = tables.apply(new UUID(in.getLong(), in.getLong()));
+            ReplicatedTable table = tables.apply(Binary.readUuid(in));
             byte[] partition = new byte[in.remaining()];
             in.get(partition);
             if (table != null && !table.replicas().areHereOnly()) {
@@ -47,8 +48,7 @@ public final class LwtHolds {
             ConsistencyLevel level,
             long timeoutNanos) {
         ByteWriter subject = new ByteWriter().writeByte(level.code());
-        subject.writeLong(table.id().getMostSignificantBits());
-        subject.writeLong(table.id().getLeastSignificantBits()).writeBytes(partition);
+        Binary.writeUuid(subject, table.id()).writeBytes(partition);
         ChangeOrder.Partition written =
                 new ChangeOrder.Partition(table, RowKeys.token(partition, 0));
         return holds.add(

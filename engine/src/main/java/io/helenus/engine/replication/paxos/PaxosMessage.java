@@ -2,6 +2,7 @@ package io.helenus.engine.replication.paxos;
 
 import io.helenus.engine.cluster.placement.ReplicatedTable;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.util.Arrays;
@@ -121,7 +122,7 @@ public final class PaxosMessage {
     private static ByteWriter begin(
             UUID table, int keptSeconds, byte[] partition, Ballot ballot, int more) {
         ByteWriter out = new ByteWriter(PARTITION_AT + partition.length + 1 + more);
-        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        Binary.writeUuid(out, table);
         out.writeInt(keptSeconds);
         ballot.write(out);
         return out.writeBytes(partition);

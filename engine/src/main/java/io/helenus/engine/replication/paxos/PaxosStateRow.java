@@ -8,6 +8,7 @@ import io.helenus.engine.storage.ReadView;
 import io.helenus.engine.storage.RowResult;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
@@ -69,7 +70,7 @@ public final class PaxosStateRow {
     private static byte[] ownPartition() {
         UUID id = TABLE.id();
         ByteWriter key = new ByteWriter(2 * Long.BYTES);
-        key.writeLong(id.getMostSignificantBits()).writeLong(id.getLeastSignificantBits());
+        Binary.writeUuid(key, id);
         ByteWriter partition = new ByteWriter(RowKeys.PARTITION_KEY_OFFSET + key.length());
         long token = Murmur3Token.of(key.array(), 0, key.length());
         RowKeys.writePartition(partition, token, key.array(), 0, key.length());
@@ -79,7 +80,7 @@ public final class PaxosStateRow {
     /// Where the row of a table is within a partition. Valid until the next call.
     public ByteWriter position(UUID table) {
         cell.clear();
-        cell.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        Binary.writeUuid(cell, table);
         position.clear();
         TABLE.clustering()
                 .getFirst()

@@ -9,6 +9,7 @@ import io.helenus.engine.replication.replica.protocol.RequestDroppedException;
 import io.helenus.engine.replication.replica.protocol.UnknownTableException;
 import io.helenus.engine.replication.replica.protocol.WritePayload;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.tracing.Trace;
 import io.helenus.engine.util.tracing.TraceEvents;
 import io.helenus.gossip.Endpoint;
@@ -66,8 +67,7 @@ public final class ReplicaRequest extends ReplicaTask
         if (payload.hasArray() && payload.array().length == payload.remaining()) {
             return payload.array();
         }
-        byte[] bytes = new byte[payload.remaining()];
-        payload.duplicate().get(bytes);
+        byte[] bytes = Binary.copy(payload);
         copiedBytes += bytes.length;
         return bytes;
     }

@@ -2,6 +2,7 @@ package io.helenus.engine.replication.siblings;
 
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowCursor;
@@ -215,7 +216,7 @@ public final class CausalContext {
 
     private static long fingerprint(UUID table, ByteWriter row) {
         ByteWriter bytes = new ByteWriter(2 * Long.BYTES + row.length());
-        bytes.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        Binary.writeUuid(bytes, table);
         bytes.writeBytes(row.array(), 0, row.length());
         return Murmur3Token.of(bytes.array(), 0, bytes.length());
     }

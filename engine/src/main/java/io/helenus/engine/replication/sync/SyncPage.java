@@ -18,6 +18,7 @@ import io.helenus.engine.replication.request.ReplicaClient;
 import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
 import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.file.CorruptSSTableException;
 import io.helenus.sstable.model.ByteWriter;
@@ -164,8 +165,7 @@ final class SyncPage implements ResponseHandler {
 
     @Override
     public void onResponse(Endpoint from, Message response) {
-        byte[] array = new byte[response.payload().remaining()];
-        response.payload().get(array);
+        byte[] array = Binary.copy(response.payload());
         take(node(from), array, array.length);
     }
 

@@ -8,6 +8,7 @@ import io.helenus.engine.replication.transaction.Holder.CommitRecord;
 import io.helenus.engine.replication.transaction.Holder.Lease;
 import io.helenus.engine.replication.transaction.Holder.Lock;
 import io.helenus.engine.replication.transaction.Holder.Write;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.BufferUnderflowException;
@@ -85,7 +86,7 @@ public final class PartitionStateCodec {
     private static void write(ByteWriter out, PartitionAddress address) {
         write(out, address.keyspace().getBytes(UTF_8));
         UUID table = address.key().table();
-        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        Binary.writeUuid(out, table);
         write(out, address.key().partition());
     }
 
@@ -176,7 +177,7 @@ public final class PartitionStateCodec {
 
     private static PartitionAddress address(ByteBuffer in) {
         String keyspace = new String(bytes(in), UTF_8);
-        UUID table = new UUID(in.getLong(), in.getLong());
+        UUID table = Binary.readUuid(in);
         byte[] partition = bytes(in);
         if (partition.length < RowKeys.PARTITION_KEY_OFFSET) {
             throw malformed(in);

@@ -1,6 +1,7 @@
 package io.helenus.engine.schema.system;
 
 import io.helenus.engine.types.value.Wire;
+import io.helenus.engine.util.binary.Binary;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -104,8 +105,7 @@ public final class NodeTables {
     }
 
     private static void prepared(PreparedRow row, VirtualRow out) {
-        byte[] id = new byte[row.id().remaining()];
-        row.id().duplicate().get(id);
+        byte[] id = Binary.copy(row.id());
         out.set("prepared_id", id)
                 .text("logged_keyspace", row.keyspace())
                 .text("query_string", row.query());

@@ -10,6 +10,7 @@ import io.helenus.engine.types.MapType;
 import io.helenus.engine.types.NativeType;
 import io.helenus.engine.types.SetType;
 import io.helenus.engine.types.VectorType;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -115,8 +116,7 @@ public final class JavaValues {
             }
             case UUID, TIMEUUID -> {
                 UUID uuid = (UUID) value;
-                out.writeLong(uuid.getMostSignificantBits());
-                out.writeLong(uuid.getLeastSignificantBits());
+                Binary.writeUuid(out, uuid);
             }
             case TIMESTAMP -> out.writeLong(((Instant) value).toEpochMilli());
             case DATE -> out.writeInt((int) (((LocalDate) value).toEpochDay() + EPOCH_DAY));

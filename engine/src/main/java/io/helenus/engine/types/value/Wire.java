@@ -1,6 +1,7 @@
 package io.helenus.engine.types.value;
 
 import io.helenus.engine.types.ElementWriter;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -43,10 +44,7 @@ public final class Wire {
     }
 
     public static byte[] uuid(UUID value) {
-        return new ByteWriter()
-                .writeLong(value.getMostSignificantBits())
-                .writeLong(value.getLeastSignificantBits())
-                .toArray();
+        return Binary.writeUuid(new ByteWriter(), value).toArray();
     }
 
     public static byte @Nullable [] uuidOrNull(@Nullable UUID value) {

@@ -6,6 +6,7 @@ import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.replication.replica.ReplicaServer;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.file.ColdReadException;
@@ -155,7 +156,7 @@ public final class RepairServer {
             long id = in.getLong();
             if (operation == Wire.CLOSE) {
                 close(id);
-                return Wire.buffer(out);
+                return Binary.wrap(out);
             }
             Slot slot = operation == Wire.OPEN ? open(id) : take(id);
             boolean hasFailed = true;
@@ -185,7 +186,7 @@ public final class RepairServer {
             if (operation == Wire.COMMIT) {
                 close(id);
             }
-            return Wire.buffer(out);
+            return Binary.wrap(out);
         } catch (IOException | RuntimeException e) {
             if (e instanceof CorruptSSTableException damage) {
                 environment.storage().noteDamage(damage);

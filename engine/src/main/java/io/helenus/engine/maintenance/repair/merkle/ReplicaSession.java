@@ -16,6 +16,7 @@ import io.helenus.engine.storage.verification.PurgeLimits;
 import io.helenus.engine.storage.verification.ReplicatedRange;
 import io.helenus.engine.storage.verification.TableVerification;
 import io.helenus.engine.storage.verification.VerifiedRange;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.DroppedCells;
@@ -57,7 +58,7 @@ final class ReplicaSession {
         this.tree = tree;
         environment = server.environment();
         this.id = id;
-        UUID tableId = Wire.uuid(in);
+        UUID tableId = Binary.readUuid(in);
         TableStore found = environment.storage().table(tableId);
         if (found == null) {
             throw new ReplicaSyncException(Reason.REJECTED, "it has no table with id " + tableId);
@@ -65,7 +66,7 @@ final class ReplicaSession {
         table = found;
         List<UUID> replicas = new ArrayList<>();
         for (int left = Wire.count(in); left > 0; left--) {
-            replicas.add(Wire.uuid(in));
+            replicas.add(Binary.readUuid(in));
         }
         for (int left = Wire.count(in); left > 0; left--) {
             ranges.add(new ReplicatedRange(in.getLong(), in.getLong(), replicas, false));

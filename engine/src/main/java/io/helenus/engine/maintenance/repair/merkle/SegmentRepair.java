@@ -11,6 +11,7 @@ import io.helenus.engine.replication.sync.RowExchange;
 import io.helenus.engine.replication.sync.SyncRanges;
 import io.helenus.engine.replication.sync.SyncSession;
 import io.helenus.engine.storage.verification.ReplicatedRange;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.engine.util.throttle.Throttle;
 import io.helenus.gossip.ring.TokenRange;
 import io.helenus.sstable.model.ByteWriter;
@@ -182,9 +183,9 @@ public final class SegmentRepair {
     private List<KeyRange> open(SessionClient client, List<UUID> hostIds)
             throws ReplicaSyncException {
         ByteWriter request = client.request(Wire.OPEN);
-        Wire.writeUuid(segment.table().id(), request);
+        Binary.writeUuid(request, segment.table().id());
         request.writeVarint(hostIds.size());
-        hostIds.forEach(host -> Wire.writeUuid(host, request));
+        hostIds.forEach(host -> Binary.writeUuid(request, host));
         request.writeVarint(segment.ranges().size());
         segment.ranges().forEach(range -> request.writeLong(range.left()).writeLong(range.right()));
         boolean verifiesCold = environment.topology().verifiesCold(segment.table().id());

@@ -11,6 +11,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.request.BlockingWaiter;
 import io.helenus.engine.replication.sync.ReplicaSyncException;
 import io.helenus.engine.replication.sync.ReplicaSyncException.Reason;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -78,7 +79,7 @@ final class SessionClient {
                         call.node.endpoint(),
                         Verb.REPAIR,
                         MessagingVersion.V4,
-                        Wire.buffer(request),
+                        Binary.wrap(request),
                         timeout,
                         call);
             }
@@ -86,7 +87,7 @@ final class SessionClient {
         for (Call call : calls) {
             if (call.node.isSelf()) {
                 try {
-                    call.response = local.serve(Wire.buffer(request), deadline, false);
+                    call.response = local.serve(Binary.wrap(request), deadline, false);
                 } catch (ReplicaSyncException e) {
                     call.fail(e.reason(), String.valueOf(e.getMessage()));
                 }

@@ -2,7 +2,6 @@ package io.helenus.engine.maintenance.repair.merkle;
 
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
-import java.util.UUID;
 
 /// The operations and field encodings of the `REPAIR` verb (see the package). Malformed input causes an
 /// [IllegalArgumentException] or a [java.nio.BufferUnderflowException].
@@ -35,10 +34,6 @@ final class Wire {
 
     private Wire() {}
 
-    static ByteBuffer buffer(ByteWriter bytes) {
-        return ByteBuffer.wrap(bytes.array(), 0, bytes.length());
-    }
-
     static long varint(ByteBuffer in) {
         long value = 0;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
@@ -70,13 +65,5 @@ final class Wire {
 
     static void writeKey(byte[] key, ByteWriter out) {
         out.writeVarint(key.length).writeBytes(key);
-    }
-
-    static UUID uuid(ByteBuffer in) {
-        return new UUID(in.getLong(), in.getLong());
-    }
-
-    static void writeUuid(UUID id, ByteWriter out) {
-        out.writeLong(id.getMostSignificantBits()).writeLong(id.getLeastSignificantBits());
     }
 }

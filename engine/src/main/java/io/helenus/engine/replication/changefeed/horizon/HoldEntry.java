@@ -1,5 +1,6 @@
 package io.helenus.engine.replication.changefeed.horizon;
 
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -20,8 +21,8 @@ record HoldEntry(UUID id, List<UUID> tables, ChangeHold.Kind kind, byte[] subjec
     }
 
     ByteWriter write(ByteWriter out) {
-        writeId(out.writeByte(VERSION), id).writeShort(tables.size());
-        tables.forEach(table -> writeId(out, table));
+        Binary.writeUuid(out.writeByte(VERSION), id).writeShort(tables.size());
+        tables.forEach(table -> Binary.writeUuid(out, table));
         return out.writeByte(kind.ordinal()).writeInt(subject.length).writeBytes(subject);
     }
 
@@ -32,23 +33,15 @@ record HoldEntry(UUID id, List<UUID> tables, ChangeHold.Kind kind, byte[] subjec
             throw new IllegalArgumentException(
                     "A change feed hold has version %d, must be %d".formatted(version, VERSION));
         }
-        UUID id = readId(in);
+        UUID id = Binary.readUuid(in);
         List<UUID> tables = new ArrayList<>();
         for (int left = Short.toUnsignedInt(in.getShort()); left > 0; left--) {
-            tables.add(readId(in));
+            tables.add(Binary.readUuid(in));
         }
         ChangeHold.Kind kind = ChangeHold.Kind.values()[in.get()];
         int length = in.getInt();
         byte[] subject = new byte[Math.min(length, in.remaining() + 1)]; // too long fails below
         in.get(subject);
         return new HoldEntry(id, tables, kind, subject);
-    }
-
-    static ByteWriter writeId(ByteWriter out, UUID id) {
-        return out.writeLong(id.getMostSignificantBits()).writeLong(id.getLeastSignificantBits());
-    }
-
-    static UUID readId(ByteBuffer in) {
-        return new UUID(in.getLong(), in.getLong());
     }
 }

@@ -9,6 +9,7 @@ import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.placement.ClusterEpochs;
 import io.helenus.engine.cluster.placement.ReplicaNode;
 import io.helenus.engine.error.Callbacks;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.Endpoint;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
@@ -55,7 +56,7 @@ final class HorizonMessages {
         serve(
                 messages,
                 Verb.CHANGE_DRAIN,
-                in -> encoded(local.drain(HoldEntry.readId(in), in.getLong())));
+                in -> encoded(local.drain(Binary.readUuid(in), in.getLong())));
         serve(messages, Verb.CHANGE_STATE, _ -> local.state());
         messages.register(
                 Verb.CHANGE_HOLD, (from, message) -> receiveHold(messages, from, message));
@@ -68,7 +69,7 @@ final class HorizonMessages {
                                 message,
                                 in ->
                                         local.fence(
-                                                        HoldEntry.readId(in),
+                                                        Binary.readUuid(in),
                                                         in.getLong(),
                                                         message.epoch())
                                                 .thenApply(SnapshotFence.Response::encode)));
@@ -77,7 +78,7 @@ final class HorizonMessages {
 
     private void receiveHold(Messenger messages, Endpoint from, Message message) {
         if (message.kind() == Message.Kind.ONE_WAY) {
-            local.release(HoldEntry.readId(message.payload()));
+            local.release(Binary.readUuid(message.payload()));
             return;
         }
         respondAtEpoch(messages, from, message, in -> encoded(local.hold(HoldEntry.read(in))));
@@ -121,7 +122,7 @@ final class HorizonMessages {
         if (node.isSelf()) {
             return local.drain(table, horizon);
         }
-        ByteWriter request = HoldEntry.writeId(new ByteWriter(), table).writeLong(horizon);
+        ByteWriter request = Binary.writeUuid(new ByteWriter(), table).writeLong(horizon);
         return requestTime(node, Verb.CHANGE_DRAIN, request, timeoutNanos);
     }
 
@@ -147,7 +148,7 @@ final class HorizonMessages {
         if (node.isSelf()) {
             return local.fence(log, horizon, epochs.epoch());
         }
-        ByteWriter request = HoldEntry.writeId(new ByteWriter(), log).writeLong(horizon);
+        ByteWriter request = Binary.writeUuid(new ByteWriter(), log).writeLong(horizon);
         return request(node, Verb.CHANGE_FENCE, request, timeoutNanos)
                 .thenApply(SnapshotFence.Response::decode);
     }
@@ -157,8 +158,8 @@ final class HorizonMessages {
         if (node.isSelf()) {
             local.release(hold);
         } else if (messages != null) {
-            ByteWriter id = HoldEntry.writeId(new ByteWriter(), hold);
-            messages.send(node.endpoint(), Verb.CHANGE_HOLD, MessagingVersion.V6, buffer(id));
+            ByteWriter id = Binary.writeUuid(new ByteWriter(), hold);
+            messages.send(node.endpoint(), Verb.CHANGE_HOLD, MessagingVersion.V6, Binary.wrap(id));
         }
     }
 
@@ -184,19 +185,13 @@ final class HorizonMessages {
                 node.endpoint(),
                 verb,
                 verb == Verb.CHANGE_FENCE ? MessagingVersion.V7 : MessagingVersion.V6,
-                buffer(payload),
+                Binary.wrap(payload),
                 timeoutNanos,
-                new ResponseHandler() {
-                    @Override
-                    public void onResponse(Endpoint from, Message message) {
-                        response.complete(message.payload());
-                    }
-
-                    @Override
-                    public void onFailure(Endpoint from, RequestFailure failure) {
-                        response.completeExceptionally(new RequestFailedException(from, failure));
-                    }
-                });
+                ResponseHandler.of(
+                        message -> response.complete(message.payload()),
+                        failure ->
+                                response.completeExceptionally(
+                                        new RequestFailedException(node.endpoint(), failure))));
         return response;
     }
 
@@ -225,7 +220,7 @@ final class HorizonMessages {
                 CompletableFuture.completedStage(request.payload()).thenCompose(operation),
                 (response, failure) -> {
                     if (failure == null) {
-                        messages.respond(from, request, buffer(response));
+                        messages.respond(from, request, Binary.wrap(response));
                         return;
                     }
                     Throwable cause = Callbacks.cause(failure);
@@ -236,9 +231,5 @@ final class HorizonMessages {
 
     private static CompletionStage<ByteWriter> encoded(CompletionStage<Long> time) {
         return time.thenApply(value -> new ByteWriter(Long.BYTES).writeLong(value));
-    }
-
-    private static ByteBuffer buffer(ByteWriter bytes) {
-        return ByteBuffer.wrap(bytes.array(), 0, bytes.length());
     }
 }

@@ -12,6 +12,7 @@ import io.helenus.engine.storage.StorageEngine;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.mutation.MutationWriter;
 import io.helenus.engine.storage.mutation.WriteCallback;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.ring.Murmur3Token;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
@@ -84,7 +85,7 @@ final class HorizonRows {
                         "A change feed's fence has version %d, must be %d"
                                 .formatted(version, FENCE_VERSION));
             }
-            fences.put(HoldEntry.readId(cell.value()), cell.value().getLong());
+            fences.put(Binary.readUuid(cell.value()), cell.value().getLong());
         }
         return fences;
     }
@@ -92,7 +93,7 @@ final class HorizonRows {
     /// Completes after an fsync. The row's id is not the log's, or it would be streamed as the log's Paxos state.
     CompletionStage<Void> writeFence(UUID log, long epoch) {
         ByteWriter value =
-                HoldEntry.writeId(new ByteWriter().writeByte(FENCE_VERSION), log).writeLong(epoch);
+                Binary.writeUuid(new ByteWriter().writeByte(FENCE_VERSION), log).writeLong(epoch);
         UUID id = new UUID(log.getMostSignificantBits(), ~log.getLeastSignificantBits());
         return write(FENCES, id, row(value, epoch), true);
     }
@@ -123,7 +124,7 @@ final class HorizonRows {
     }
 
     private CompletionStage<Void> write(byte[] key, UUID id, ByteWriter row, boolean isSynced) {
-        ByteWriter clustering = HoldEntry.writeId(new ByteWriter(), id);
+        ByteWriter clustering = Binary.writeUuid(new ByteWriter(), id);
         ByteWriter position = new ByteWriter();
         TABLE.clustering()
                 .getFirst()

@@ -8,6 +8,7 @@ import io.helenus.engine.replication.replica.protocol.ReplicaFailedException;
 import io.helenus.engine.replication.replica.protocol.ReplicaFormatException;
 import io.helenus.engine.replication.request.ResponseWaiter;
 import io.helenus.engine.storage.changefeed.ChangeId;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.gossip.Endpoint;
 import java.nio.ByteBuffer;
 import java.util.function.BiConsumer;
@@ -45,9 +46,7 @@ final class RemoteChanges implements ChangeCursor, ResponseHandler {
     @Override
     public void onResponse(Endpoint from, Message message) {
         ByteBuffer payload = message.payload();
-        byte[] bytes = new byte[payload.remaining()];
-        payload.get(bytes);
-        response = bytes;
+        response = Binary.copy(payload);
         isAwaited = false;
         waiter.wake();
     }

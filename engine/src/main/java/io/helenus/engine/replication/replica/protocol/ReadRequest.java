@@ -1,6 +1,7 @@
 package io.helenus.engine.replication.replica.protocol;
 
 import io.helenus.engine.storage.index.format.IndexSearch;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowKeys;
 import java.nio.ByteBuffer;
@@ -75,7 +76,7 @@ public record ReadRequest(
 
     public ByteBuffer encode() {
         ByteWriter out = new ByteWriter(128);
-        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        Binary.writeUuid(out, table);
         out.writeInt(profiled ? rowsMax | PROFILED : rowsMax);
         out.writeInt(unneeded == null ? bytesMax : bytesMax | PROJECTED);
         out.writeInt((int) grace.nowSeconds()).writeInt(grace.graceSeconds());
@@ -117,7 +118,7 @@ public record ReadRequest(
             throw new ReplicaFormatException(
                     "Read request is too short: %d bytes".formatted(in.remaining()));
         }
-        UUID table = new UUID(in.getLong(), in.getLong());
+        UUID table = Binary.readUuid(in);
         int rows = in.getInt();
         int bytesMax = in.getInt();
         GracePeriod grace = new GracePeriod(Integer.toUnsignedLong(in.getInt()), in.getInt());

@@ -3,6 +3,7 @@ package io.helenus.engine.replication.replica.protocol;
 import io.helenus.engine.storage.TableStore;
 import io.helenus.engine.storage.WriteBatch;
 import io.helenus.engine.storage.mutation.MutationReader;
+import io.helenus.engine.util.binary.Binary;
 import io.helenus.sstable.model.ByteWriter;
 import java.nio.ByteBuffer;
 import java.util.UUID;
@@ -69,7 +70,7 @@ public final class WritePayload {
     }
 
     public static void add(ByteWriter out, UUID table, byte[] mutation, int offset, int length) {
-        out.writeLong(table.getMostSignificantBits()).writeLong(table.getLeastSignificantBits());
+        Binary.writeUuid(out, table);
         out.writeInt(length).writeBytes(mutation, offset, length);
     }
 
@@ -100,7 +101,7 @@ public final class WritePayload {
         }
         in.get();
         while (in.hasRemaining()) {
-            UUID table = new UUID(in.getLong(), in.getLong());
+            UUID table = Binary.readUuid(in);
             int length = in.getInt();
             taker.take(table, in.array(), in.arrayOffset() + in.position(), length);
             in.position(in.position() + length);
@@ -158,7 +159,7 @@ public final class WritePayload {
             if (in.remaining() < 2 * Long.BYTES + Integer.BYTES) {
                 throw new ReplicaFormatException("Write request is truncated in a table id");
             }
-            UUID id = new UUID(in.getLong(), in.getLong());
+            UUID id = Binary.readUuid(in);
             int length = in.getInt();
             if (length < 0 || length > in.remaining()) {
                 throw new ReplicaFormatException(
