@@ -49,11 +49,6 @@ public final class ClusterPlans {
     /// The next step of a node on its way into the cluster: it is registered with tokens chosen for
     /// the state that it comes into; one that was registered before tells its addresses and release
     /// if they are others by now.
-    public static ClusterPlanner register(Joining joining, RandomGenerator random) {
-        return register(joining, List.of(), random);
-    }
-
-    /// The same.
     ///
     /// @param wanted tokens that an operator has chosen, or none
     public static ClusterPlanner register(
@@ -133,14 +128,6 @@ public final class ClusterPlans {
             return level > state.featureLevel()
                     ? new ClusterTransformation.RaiseFeatureLevel(level)
                     : null;
-        };
-    }
-
-    /// The members become one more, if they are too few and there is somebody.
-    public static ClusterPlanner fillMembers() {
-        return state -> {
-            UUID suggested = state.suggestedMember();
-            return suggested == null ? null : new ClusterTransformation.AddMember(suggested);
         };
     }
 

@@ -28,10 +28,6 @@ public final class RelocationChange implements StagedChange {
         this.keyspace = keyspace;
     }
 
-    public String keyspace() {
-        return keyspace;
-    }
-
     @Override
     public void moved(ClusterState state) {
         moved = layout(state);

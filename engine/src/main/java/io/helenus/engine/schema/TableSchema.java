@@ -49,7 +49,6 @@ public final class TableSchema {
     private final @Nullable ColumnSchema[] byId;
     private final boolean hasMultiCell;
     private final boolean isCounter;
-    private final boolean hasDescending;
     private final @Nullable TableSchema changeLog;
 
     private TableSchema(Builder builder) {
@@ -96,7 +95,6 @@ public final class TableSchema {
         this.isCounter =
                 columns.stream().anyMatch(ColumnSchema::isCounter)
                         || dropped.values().stream().anyMatch(column -> column.type().isCounter());
-        this.hasDescending = clustering.stream().anyMatch(ColumnSchema::descending);
         this.droppedCells = goneCells();
         if (partitionKey.isEmpty()) {
             throw new IllegalArgumentException(this + " has no partition key");
@@ -338,10 +336,6 @@ public final class TableSchema {
     /// Whether any static or regular column has a cell per element.
     public boolean hasMultiCell() {
         return hasMultiCell;
-    }
-
-    public boolean hasDescending() {
-        return hasDescending;
     }
 
     /// Whether its columns are counters, those of its key apart; it stays so when all of them are dropped.

@@ -36,10 +36,6 @@ public record ViewCondition(
         Operator(String text) {
             this.text = text;
         }
-
-        public String text() {
-            return text;
-        }
     }
 
     public ViewCondition {

@@ -44,11 +44,6 @@ public final class ViewFilter {
         }
     }
 
-    /// Whether it lets all rows pass, so that nobody need ask.
-    public boolean isOpen() {
-        return checks.isEmpty();
-    }
-
     public boolean includes(Key key) {
         for (Check check : checks) {
             if (!includes(check, key)) {

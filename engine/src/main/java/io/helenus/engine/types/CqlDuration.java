@@ -28,6 +28,10 @@ public record CqlDuration(int months, int days, long nanos) {
             Pattern.compile("P([0-9]{4})-([0-9]{2})-([0-9]{2})T([0-9]{2}):([0-9]{2}):([0-9]{2})");
 
     public CqlDuration {
+        requireSameSign(months, days, nanos);
+    }
+
+    static void requireSameSign(long months, long days, long nanos) {
         boolean anyNegative = months < 0 || days < 0 || nanos < 0;
         boolean anyPositive = months > 0 || days > 0 || nanos > 0;
         if (anyNegative && anyPositive) {

@@ -20,14 +20,7 @@ final class DurationCodec extends BytesCodec {
         long nanos = VInts.readSigned(value, nanosAt);
         checkInt("months", months);
         checkInt("days", days);
-        boolean anyNegative = months < 0 || days < 0 || nanos < 0;
-        boolean anyPositive = months > 0 || days > 0 || nanos > 0;
-        if (anyNegative && anyPositive) {
-            throw new InvalidValueException(
-                    ("The duration months, days and nanoseconds must be all of the same sign"
-                                    + " (%d, %d, %d)")
-                            .formatted(months, days, nanos));
-        }
+        CqlDuration.requireSameSign(months, days, nanos);
     }
 
     private static int afterInteger(byte[] value, int at, int end) {

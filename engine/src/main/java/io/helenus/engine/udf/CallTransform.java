@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Transforms the method calls of a function: each is rejected, charged to the budget, or replaced by a call to a guard
 /// method. One instance for each pass over a method.
-final class CallTransform {
+record CallTransform(AllowedCalls allowed, CodeRules rules) {
     private static final ClassDesc BUDGET = BodyTransform.desc(Budget.class);
     private static final ClassDesc GUARDS = BodyTransform.desc(Guards.class);
     private static final MethodTypeDesc NOTHING = MethodTypeDesc.of(ConstantDescs.CD_void);
@@ -38,14 +38,6 @@ final class CallTransform {
     /// Other methods of buffers return the one that they are called on.
     private static final Set<String> MAKING_BUFFERS =
             Set.of("allocate", "wrap", "duplicate", "slice", "asReadOnlyBuffer");
-
-    private final AllowedCalls allowed;
-    private final CodeRules rules;
-
-    CallTransform(AllowedCalls allowed, CodeRules rules) {
-        this.allowed = allowed;
-        this.rules = rules;
-    }
 
     /// @param budget the local variable that has it
     static void allocate(CodeBuilder to, int budget, long bytes) {

@@ -12,20 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Checks the classes and members that a function uses against the allowlist, and records all violations. One instance
 /// for each class.
-final class CodeRules {
+///
+/// @param own the class of the function
+/// @param problems takes them
+record CodeRules(AllowedCalls allowed, ClassDesc own, Set<String> problems) {
     private static final ClassDesc BODY = FunctionBody.class.describeConstable().orElseThrow();
-
-    private final AllowedCalls allowed;
-    private final ClassDesc own;
-    private final Set<String> problems;
-
-    /// @param own the class of the function
-    /// @param problems takes them
-    CodeRules(AllowedCalls allowed, ClassDesc own, Set<String> problems) {
-        this.allowed = allowed;
-        this.own = own;
-        this.problems = problems;
-    }
 
     boolean isOwn(ClassDesc type) {
         return type.equals(own);

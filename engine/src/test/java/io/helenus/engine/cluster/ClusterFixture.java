@@ -100,4 +100,12 @@ public final class ClusterFixture {
         }
         return state;
     }
+
+    /// The members become one more, if they are too few and there is somebody.
+    public static ClusterPlanner fillMembers() {
+        return state -> {
+            UUID suggested = state.suggestedMember();
+            return suggested == null ? null : new ClusterTransformation.AddMember(suggested);
+        };
+    }
 }

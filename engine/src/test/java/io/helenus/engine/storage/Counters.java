@@ -1,10 +1,16 @@
 package io.helenus.engine.storage;
 
+import io.helenus.engine.cluster.clock.ClockGuard;
+import io.helenus.engine.cluster.fairness.ServiceLevelScheduler;
+import io.helenus.engine.cluster.placement.ClusterEpochs;
+import io.helenus.engine.cluster.placement.ClusterReplicas;
 import io.helenus.engine.cluster.placement.ReplicatedTable;
+import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.replication.Coordinator;
 import io.helenus.engine.replication.read.ReadExecutor;
+import io.helenus.engine.replication.replica.HintSink;
 import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.MutationBatch;
@@ -12,6 +18,8 @@ import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.ReplicationParams;
 import io.helenus.engine.schema.TableOptions;
 import io.helenus.engine.storage.mutation.MutationWriter;
+import io.helenus.engine.util.background.BackgroundTasks;
+import io.helenus.gossip.Location;
 import io.helenus.sstable.file.ReadMode;
 import io.helenus.sstable.model.ByteWriter;
 import io.helenus.sstable.model.RowReader;
@@ -20,6 +28,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Counters of a [OneTable], added to as requests do, and read as they read them.
@@ -40,7 +51,7 @@ final class Counters {
     private Coordinator newCoordinator() {
         return new Coordinator(
                 table.node.engine(),
-                CoordinatorEnvironment.alone(
+                alone(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
                         HOST,
                         () -> table.node.wallMicros.getAsLong(),
@@ -148,5 +159,33 @@ final class Counters {
             }
             return ByteWriter.getLong(reader.cellArray(), reader.cellOffset(0));
         }
+    }
+
+    /// Of a node that has no others.
+    ///
+    /// @param random for any thread
+    /// @param executor runs what may wait for a disk
+    static CoordinatorEnvironment alone(
+            InetSocketAddress self,
+            UUID hostId,
+            LongSupplier wallMicros,
+            RandomGenerator random,
+            Executor executor) {
+        return new CoordinatorEnvironment(
+                self,
+                hostId,
+                ClockGuard.trusting(wallMicros),
+                () -> 1_000 * wallMicros.getAsLong(),
+                (_, _) -> {}, // nothing times out
+                random,
+                new ClusterReplicas(hostId, new Location("dc1", "rack1"), () -> null),
+                _ -> null,
+                ClusterEpochs.NONE,
+                HintSink.NONE,
+                RequestTimeouts.DEFAULT,
+                executor,
+                executor,
+                ServiceLevelScheduler.withoutLevels(),
+                new BackgroundTasks((_, _) -> {}, () -> 0));
     }
 }

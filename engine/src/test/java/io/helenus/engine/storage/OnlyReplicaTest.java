@@ -8,7 +8,6 @@ import io.helenus.engine.coordinator.ConsistencyLevel;
 import io.helenus.engine.error.CqlException;
 import io.helenus.engine.error.ErrorCode;
 import io.helenus.engine.replication.Coordinator;
-import io.helenus.engine.replication.request.CoordinatorEnvironment;
 import io.helenus.engine.replication.request.WriteType;
 import io.helenus.engine.replication.write.WriteCompletion;
 import io.helenus.engine.schema.ReplicationParams;
@@ -52,7 +51,7 @@ final class OnlyReplicaTest {
         coordinator =
                 new Coordinator(
                         table.node.engine(),
-                        CoordinatorEnvironment.alone(
+                        Counters.alone(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
                                 SELF.hostId(),
                                 () -> nowMicros,

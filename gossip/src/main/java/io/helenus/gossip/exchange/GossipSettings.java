@@ -96,19 +96,4 @@ public record GossipSettings(
                 clockSkewMicrosMax,
                 detector);
     }
-
-    /// The same with other limits of messages.
-    public GossipSettings withMessageLimits(int digests, int deltaBytes) {
-        return new GossipSettings(
-                intervalNanos,
-                digests,
-                deltaBytes,
-                nodesMax,
-                echoTimeoutNanos,
-                quarantineNanos,
-                discoveryNanos,
-                generationAheadSecondsMax,
-                clockSkewMicrosMax,
-                detector);
-    }
 }

@@ -8,32 +8,17 @@ import java.util.random.RandomGenerator;
 /// Reconciles the gossip state of two nodes. It builds the local digests, compares a peer's digests with them to
 /// determine which updates to request and to send, and collects those up to the size limit of a message. It does not
 /// modify the state. Owned by its [Gossiper].
-final class Reconciliation {
+///
+/// @param known all nodes, `own` included
+record Reconciliation(
+        GossipSettings settings,
+        GossipRules rules,
+        RandomGenerator random,
+        PeerState own,
+        PeerTable known,
+        RemovedNodes removed) {
     /// A node to tell about, and what the other side knows of it.
     private record Need(PeerState peer, long fromVersion) {}
-
-    private final GossipSettings settings;
-    private final GossipRules rules;
-    private final RandomGenerator random;
-    private final PeerState own;
-    private final PeerTable known;
-    private final RemovedNodes removed;
-
-    /// @param known all nodes, `own` included
-    Reconciliation(
-            GossipSettings settings,
-            GossipRules rules,
-            RandomGenerator random,
-            PeerState own,
-            PeerTable known,
-            RemovedNodes removed) {
-        this.settings = settings;
-        this.rules = rules;
-        this.random = random;
-        this.own = own;
-        this.known = known;
-        this.removed = removed;
-    }
 
     /// What is known here, or as much of it as a message may have.
     GossipMessage.Syn syn(ClusterIdentity cluster, long wallMicros) {

@@ -13,18 +13,20 @@ public final class GossipingPropertyFileSnitch implements Snitch {
     /// What a node says of itself.
     ///
     /// @param internal its address within its data centre, if it named another one for that
-    public record Told(Location location, @Nullable Endpoint internal) {}
+    public record PeerLocation(Location location, @Nullable Endpoint internal) {}
 
     private final Endpoint self;
     private final RackDcProperties properties;
-    private final Function<Endpoint, @Nullable Told> told;
+    private final Function<Endpoint, @Nullable PeerLocation> peers;
 
-    /// @param told asked on the thread that asks the snitch
+    /// @param peers asked on the thread that asks the snitch
     public GossipingPropertyFileSnitch(
-            Endpoint self, RackDcProperties properties, Function<Endpoint, @Nullable Told> told) {
+            Endpoint self,
+            RackDcProperties properties,
+            Function<Endpoint, @Nullable PeerLocation> peers) {
         this.self = self;
         this.properties = properties;
-        this.told = told;
+        this.peers = peers;
     }
 
     @Override
@@ -37,7 +39,7 @@ public final class GossipingPropertyFileSnitch implements Snitch {
         if (endpoint.equals(self)) {
             return properties.location();
         }
-        Told answer = told.apply(endpoint);
+        PeerLocation answer = peers.apply(endpoint);
         return answer == null ? UNKNOWN : answer.location();
     }
 
@@ -46,7 +48,7 @@ public final class GossipingPropertyFileSnitch implements Snitch {
         if (!properties.preferLocal() || endpoint.equals(self)) {
             return endpoint;
         }
-        Told answer = told.apply(endpoint);
+        PeerLocation answer = peers.apply(endpoint);
         if (answer == null) {
             return endpoint;
         }

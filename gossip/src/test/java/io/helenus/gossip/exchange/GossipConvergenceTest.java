@@ -96,7 +96,7 @@ final class GossipConvergenceTest {
     @ParameterizedTest
     @ValueSource(ints = {50, 100})
     void smallMessagesConvergeToo(int count) {
-        GossipSettings tight = settings.withMessageLimits(count / 5, 4 << 10);
+        GossipSettings tight = GossipScenario.withMessageLimits(settings, count / 5, 4 << 10);
         GossipSimulation simulation =
                 new GossipSimulation(SEED, count, 3, tight, GossipRules.STANDARD, true);
         simulation.nodes.forEach(simulation::start);

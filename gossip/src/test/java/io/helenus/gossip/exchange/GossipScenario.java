@@ -28,7 +28,7 @@ final class GossipScenario {
 
     /// Room for a few entries, so that most messages are full.
     private static final GossipSettings TIGHT =
-            GossipSettings.DEFAULT.withMessageLimits(6, GossipCodec.ONE_ENTRY_BYTES_MAX);
+            withMessageLimits(GossipSettings.DEFAULT, 6, GossipCodec.ONE_ENTRY_BYTES_MAX);
 
     /// What was found.
     static final class Failure extends AssertionError {
@@ -304,5 +304,20 @@ final class GossipScenario {
 
     private Failure fail(String what) {
         return new Failure(seed, simulation, what);
+    }
+
+    /// The same with other limits of messages.
+    static GossipSettings withMessageLimits(GossipSettings base, int digests, int deltaBytes) {
+        return new GossipSettings(
+                base.intervalNanos(),
+                digests,
+                deltaBytes,
+                base.nodesMax(),
+                base.echoTimeoutNanos(),
+                base.quarantineNanos(),
+                base.discoveryNanos(),
+                base.generationAheadSecondsMax(),
+                base.clockSkewMicrosMax(),
+                base.detector());
     }
 }

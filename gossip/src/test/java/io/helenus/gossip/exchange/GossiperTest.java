@@ -469,9 +469,10 @@ final class GossiperTest {
         assertThatThrownBy(() -> a.set(StateKey.LOAD, "é".repeat(513)))
                 .hasMessage("LOAD has 1026 bytes, at most 1024 are allowed");
         assertThatThrownBy(() -> make(A, 1, 0, CLUSTER)).hasMessageContaining("Generation is 0");
-        assertThatThrownBy(() -> GossipSettings.DEFAULT.withMessageLimits(1 << 20, 1 << 20))
+        assertThatThrownBy(() ->
+                        GossipScenario.withMessageLimits(GossipSettings.DEFAULT, 1 << 20, 1 << 20))
                 .hasMessageContaining("digestsMax");
-        assertThatThrownBy(() -> GossipSettings.DEFAULT.withMessageLimits(16, 100))
+        assertThatThrownBy(() -> GossipScenario.withMessageLimits(GossipSettings.DEFAULT, 16, 100))
                 .hasMessageContaining("deltaBytesMax");
     }
 

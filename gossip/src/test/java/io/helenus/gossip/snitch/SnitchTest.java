@@ -55,11 +55,15 @@ final class SnitchTest {
     }
 
     private static Snitch snitch(boolean preferLocal) {
-        TreeMap<Endpoint, GossipingPropertyFileSnitch.Told> told = new TreeMap<>();
-        told.put(NEAR, new GossipingPropertyFileSnitch.Told(new Location("east", "b"), INTERNAL));
-        told.put(FAR, new GossipingPropertyFileSnitch.Told(new Location("west", "a"), INTERNAL));
+        TreeMap<Endpoint, GossipingPropertyFileSnitch.PeerLocation> peers = new TreeMap<>();
+        peers.put(
+                NEAR,
+                new GossipingPropertyFileSnitch.PeerLocation(new Location("east", "b"), INTERNAL));
+        peers.put(
+                FAR,
+                new GossipingPropertyFileSnitch.PeerLocation(new Location("west", "a"), INTERNAL));
         return new GossipingPropertyFileSnitch(
-                SELF, new RackDcProperties(new Location("east", "a"), preferLocal), told::get);
+                SELF, new RackDcProperties(new Location("east", "a"), preferLocal), peers::get);
     }
 
     @Test

@@ -7,7 +7,9 @@ import io.helenus.engine.cluster.messaging.RequestFailure;
 import io.helenus.engine.cluster.messaging.ResponseHandler;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.messaging.connection.Hello;
+import io.helenus.engine.cluster.messaging.connection.HostDirectory;
 import io.helenus.engine.cluster.messaging.connection.InternodeServer;
+import io.helenus.engine.cluster.messaging.connection.InternodeTls;
 import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
 import io.helenus.engine.cluster.messaging.connection.NettyTransport;
 import io.helenus.engine.cluster.messaging.connection.Sockets;
@@ -53,12 +55,18 @@ public final class MessageCost {
 
     private Messenger node(Endpoint self, MultiThreadIoEventLoopGroup loops) throws IOException {
         IoTransport kind = IoTransport.AUTO.usable();
-        Sockets sockets = new Sockets(loops, kind.serverChannel(), kind.clientChannel());
+        Sockets sockets =
+                new Sockets(
+                        loops,
+                        kind.serverChannel(),
+                        kind.clientChannel(),
+                        InternodeTls.off(loops.ticker()::nanoTime));
         MessagingOptions options = MessagingOptions.of(MESSAGE_MEMORY);
         NettyTransport transport =
                 new NettyTransport(
                         "cost",
                         self,
+                        HostDirectory.NONE,
                         options,
                         sockets,
                         System::nanoTime,
@@ -70,7 +78,12 @@ public final class MessageCost {
         server.listen(self.socketAddress());
         Messenger messenger =
                 new Messenger(
-                        transport, System::nanoTime, this::later, () -> 1, new SplittableRandom(2));
+                        transport,
+                        System::nanoTime,
+                        this::later,
+                        () -> 1,
+                        _ -> true,
+                        new SplittableRandom(2));
         messenger.register(Verb.WRITE, (from, message) -> messenger.respond(from, message, ANSWER));
         messenger.start();
         return messenger;

@@ -6,7 +6,9 @@ import io.helenus.engine.cluster.gossip.GossipService;
 import io.helenus.engine.cluster.messaging.Messenger;
 import io.helenus.engine.cluster.messaging.Timer;
 import io.helenus.engine.cluster.messaging.connection.Hello;
+import io.helenus.engine.cluster.messaging.connection.HostDirectory;
 import io.helenus.engine.cluster.messaging.connection.InternodeServer;
+import io.helenus.engine.cluster.messaging.connection.InternodeTls;
 import io.helenus.engine.cluster.messaging.connection.MessagingOptions;
 import io.helenus.engine.cluster.messaging.connection.NettyTransport;
 import io.helenus.engine.cluster.messaging.connection.Sockets;
@@ -51,12 +53,18 @@ final class ForeignNode implements AutoCloseable {
         loops =
                 new MultiThreadIoEventLoopGroup(
                         1, Executors.defaultThreadFactory(), kind.handlers());
-        Sockets sockets = new Sockets(loops, kind.serverChannel(), kind.clientChannel());
+        Sockets sockets =
+                new Sockets(
+                        loops,
+                        kind.serverChannel(),
+                        kind.clientChannel(),
+                        InternodeTls.off(loops.ticker()::nanoTime));
         MessagingOptions options = MessagingOptions.of(32 << 20);
         transport =
                 new NettyTransport(
                         cluster,
                         self,
+                        HostDirectory.NONE,
                         options,
                         sockets,
                         System::nanoTime,
@@ -67,7 +75,13 @@ final class ForeignNode implements AutoCloseable {
         server.register(Hello.MESSAGES, options.inboundGreetingsMax(), transport::accept);
         server.listen(self.socketAddress());
         messenger =
-                new Messenger(transport, System::nanoTime, timer, () -> 0, new SplittableRandom(2));
+                new Messenger(
+                        transport,
+                        System::nanoTime,
+                        timer,
+                        () -> 0,
+                        _ -> true,
+                        new SplittableRandom(2));
         GossipSettings settings = GossipSettings.DEFAULT;
         gossip =
                 new GossipService(

@@ -96,7 +96,7 @@ final class UnwelcomePeersTest {
 
     static Stream<Stranger> strangers() {
         String hello = text(Hello.hello(Hello.MESSAGES));
-        String accepted = text(Hello.answer(Hello.ACCEPTED));
+        String accepted = text(Hello.answer(Hello.ACCEPTED, 0));
         return Stream.of(
                 new Stranger(
                         "a browser",
@@ -106,7 +106,7 @@ final class UnwelcomePeersTest {
                 new Stranger(
                         "a later protocol",
                         ofVersion(9, Hello.hello(Hello.MESSAGES)),
-                        text(Hello.answer(Hello.UNKNOWN_VERSION)),
+                        text(Hello.answer(Hello.UNKNOWN_VERSION, 0)),
                         "unsupported connection kind 2 or version 9"),
                 new Stranger(
                         "messages of later versions only",
@@ -164,7 +164,7 @@ final class UnwelcomePeersTest {
                         "the peer is not a Helenus node"),
                 new WrongSeed(
                         "a later release",
-                        ofVersion(9, Hello.answer(Hello.UNKNOWN_VERSION)),
+                        ofVersion(9, Hello.answer(Hello.UNKNOWN_VERSION, 0)),
                         "it does not accept internode messages (status 1, version 9)"));
     }
 

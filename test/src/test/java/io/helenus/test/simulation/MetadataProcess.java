@@ -17,6 +17,7 @@ import io.helenus.engine.cluster.agreement.AgreementCodec;
 import io.helenus.engine.cluster.agreement.AgreementEffect;
 import io.helenus.engine.cluster.agreement.AgreementRecord;
 import io.helenus.engine.cluster.agreement.Outcome;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.schema.system.SystemSchema;
 import io.helenus.gossip.Endpoint;
 import io.helenus.gossip.Location;
@@ -74,7 +75,8 @@ final class MetadataProcess implements SimulatedDisk.User {
         entry =
                 MembershipChange.join(
                         node.hostId(),
-                        ClusterPlans.register(joining(), new SplittableRandom(node.index)));
+                        ClusterPlans.register(
+                                joining(), List.of(), new SplittableRandom(node.index)));
     }
 
     private boolean isAlive() {
@@ -101,7 +103,7 @@ final class MetadataProcess implements SimulatedDisk.User {
         } else {
             begun = true;
             try {
-                agreement.restore(records, now());
+                agreement.restore(records, now(), (_, _) -> {});
             } catch (ClusterFormatException e) {
                 throw simulation.failure(node + " cannot start: " + e.getMessage());
             }
@@ -267,7 +269,11 @@ final class MetadataProcess implements SimulatedDisk.User {
     private void perform(AgreementEffect effect) {
         switch (effect) {
             case AgreementEffect.Send(Endpoint to, var message) ->
-                    send(to, AGREEMENT, AgreementCodec.encode(message), message::toString);
+                    send(
+                            to,
+                            AGREEMENT,
+                            AgreementCodec.encode(message, MessagingVersion.CURRENT),
+                            message::toString);
             case AgreementEffect.Append(long sequence, AgreementRecord record) -> {
                 look(record);
                 node.disk().append(sequence, record.toBytes());

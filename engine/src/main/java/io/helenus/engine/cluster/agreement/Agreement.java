@@ -107,16 +107,10 @@ public final class Agreement {
 
     // ---- beginnings
 
-    /// Takes up what was on disk.
+    /// Restores the state from the stored records.
     ///
-    /// @throws ClusterFormatException if the records make no sense in this order
-    public void restore(List<AgreementRecord> records, long nowNanos) {
-        restore(records, nowNanos, (_, _) -> {});
-    }
-
-    /// The same.
-    ///
-    /// @param replayed hears the state before and after each entry, and each snapshot but the first
+    /// @param replayed receives the state before and after each entry, and each snapshot but the first
+    /// @throws ClusterFormatException if the records are invalid in this order
     public void restore(
             List<AgreementRecord> records,
             long nowNanos,

@@ -48,11 +48,6 @@ public final class AgreementCodec {
 
     private AgreementCodec() {}
 
-    /// Encodes a message for a peer of this release.
-    public static byte[] encode(AgreementMessage message) {
-        return write(message, VERSION);
-    }
-
     /// Encodes a message for a peer's [MessagingVersion]; null if that version has no such message.
     public static byte @Nullable [] encode(AgreementMessage message, int messagingVersion) {
         if (messagingVersion >= MessagingVersion.V3) {

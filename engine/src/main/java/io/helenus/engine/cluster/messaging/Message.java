@@ -66,27 +66,7 @@ public record Message(
         }
     }
 
-    /// A message without a service level.
-    public Message(
-            Verb verb,
-            int version,
-            Kind kind,
-            long id,
-            long epoch,
-            long deadlineNanos,
-            ByteBuffer payload,
-            @Nullable Route route,
-            @Nullable ResponsePath back) {
-        this(verb, version, kind, id, epoch, deadlineNanos, payload, route, back, NO_LEVEL);
-    }
-
-    /// A message without a route, with a payload that every supported version can read.
-    public Message(
-            Verb verb, Kind kind, long id, long epoch, long deadlineNanos, ByteBuffer payload) {
-        this(verb, MessagingVersion.OLDEST, kind, id, epoch, deadlineNanos, payload);
-    }
-
-    /// A message without a route.
+    /// A message without a route or a service level.
     public Message(
             Verb verb,
             int version,
@@ -95,19 +75,7 @@ public record Message(
             long epoch,
             long deadlineNanos,
             ByteBuffer payload) {
-        this(verb, version, kind, id, epoch, deadlineNanos, payload, null, null);
-    }
-
-    /// One that is meant for several nodes.
-    public Message(
-            Verb verb,
-            Kind kind,
-            long id,
-            long epoch,
-            long deadlineNanos,
-            ByteBuffer payload,
-            Route route) {
-        this(verb, MessagingVersion.OLDEST, kind, id, epoch, deadlineNanos, payload, route, null);
+        this(verb, version, kind, id, epoch, deadlineNanos, payload, null, null, NO_LEVEL);
     }
 
     /// A view of its own for each caller.

@@ -48,16 +48,6 @@ public final class Messenger implements MessageTransport.Receiver, AutoCloseable
     private volatile @Nullable MessageScheduler scheduler;
     private volatile boolean closed;
 
-    /// One that passes messages on to whomever the transport can reach.
-    public Messenger(
-            MessageTransport transport,
-            LongSupplier nanoTime,
-            Timer timer,
-            LongSupplier epoch,
-            RandomGenerator random) {
-        this(transport, nanoTime, timer, epoch, _ -> true, random);
-    }
-
     /// @param epoch up to which this node has applied the metadata log: every message says it
     /// @param members whether a node is one of the cluster: only to those messages are passed on
     /// @param random for the first id, so that answers to an earlier life of this node are told apart

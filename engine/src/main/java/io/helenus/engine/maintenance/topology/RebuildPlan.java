@@ -23,16 +23,11 @@ import java.util.function.Predicate;
 
 /// The ranges that a rebuild streams to this node, and their sources, for one cluster state. Most messages begin
 /// as Cassandra's do.
-final class RebuildPlan {
-    private final ClusterState state;
-    private final ClusterNode self;
-    private final RebuildRequest request;
+///
+/// @throws InvalidTransformationException if the request names something that does not exist or contradicts itself
+record RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request) {
 
-    /// @throws InvalidTransformationException if the request names something that does not exist or contradicts itself
-    RebuildPlan(ClusterState state, ClusterNode self, RebuildRequest request) {
-        this.state = state;
-        this.self = self;
-        this.request = request;
+    public RebuildPlan {
         requireDataCenter();
         if (!request.keyspace().isEmpty() && state.schema().keyspace(request.keyspace()) == null) {
             throw new InvalidTransformationException(

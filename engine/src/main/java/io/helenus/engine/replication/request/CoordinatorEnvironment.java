@@ -10,7 +10,6 @@ import io.helenus.engine.cluster.placement.RequestTimeouts;
 import io.helenus.engine.replication.replica.HintSink;
 import io.helenus.engine.replication.replica.PartitionLocks;
 import io.helenus.engine.util.background.BackgroundTasks;
-import io.helenus.gossip.Location;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.UUID;
@@ -65,33 +64,5 @@ public record CoordinatorEnvironment(
     /// @param timeout the longest wait for one of them
     public PartitionLocks newLocks(Duration timeout) {
         return new PartitionLocks(queued, timer, nanoTime, timeout);
-    }
-
-    /// Of a node that has no others.
-    ///
-    /// @param random for any thread
-    /// @param executor runs what may wait for a disk
-    public static CoordinatorEnvironment alone(
-            InetSocketAddress self,
-            UUID hostId,
-            LongSupplier wallMicros,
-            RandomGenerator random,
-            Executor executor) {
-        return new CoordinatorEnvironment(
-                self,
-                hostId,
-                ClockGuard.trusting(wallMicros),
-                () -> 1_000 * wallMicros.getAsLong(),
-                (_, _) -> {}, // nothing times out
-                random,
-                new ClusterReplicas(hostId, new Location("dc1", "rack1"), () -> null),
-                _ -> null,
-                ClusterEpochs.NONE,
-                HintSink.NONE,
-                RequestTimeouts.DEFAULT,
-                executor,
-                executor,
-                ServiceLevelScheduler.withoutLevels(),
-                new BackgroundTasks((_, _) -> {}, () -> 0));
     }
 }

@@ -19,11 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /// The steps that end an attempt. They are idempotent, so its coordinator and any number of other nodes may take them at
 /// the same time. Each method returns when its step is decided, or throws a [CqlException]. One thread.
-final class Completion {
+record Completion(TransactionServices services, RegisterSession session) {
     private static final Backoff BACKOFF = Backoff.ofMillis(2, 128);
-
-    private final TransactionServices services;
-    private final RegisterSession session;
 
     /// A change of one register.
     ///
@@ -34,11 +31,6 @@ final class Completion {
             @Nullable RegisterRequest request,
             Function<PartitionState, @Nullable RegisterChange> transition,
             @Nullable Event event) {}
-
-    Completion(TransactionServices services, RegisterSession session) {
-        this.services = services;
-        this.session = session;
-    }
 
     /// Ends the attempt that holds a partition: finishes it if it has committed, and aborts it otherwise.
     void recover(PartitionAddress held, Holder holder) {

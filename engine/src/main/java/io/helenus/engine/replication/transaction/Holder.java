@@ -24,11 +24,7 @@ public sealed interface Holder {
     }
 
     /// The partition may be about to change, so it cannot be read either. The home knows the outcome.
-    record Lock(Lease lease, PartitionAddress home, List<TableHome> homes) implements Holder {
-        public Lock(Lease lease, PartitionAddress home) {
-            this(lease, home, List.of());
-        }
-    }
+    record Lock(Lease lease, PartitionAddress home, List<TableHome> homes) implements Holder {}
 
     /// The transaction has committed in this partition, its home or a table home, which has been written.
     ///
@@ -42,9 +38,6 @@ public sealed interface Holder {
             List<Write> writes,
             List<TableHome> homes)
             implements Holder {
-        public CommitRecord(Lease lease, long timestamp, long committedMicros, List<Write> writes) {
-            this(lease, timestamp, committedMicros, writes, List.of());
-        }
 
         /// The write to the next table home that has to learn of the commit. A table that is only read need not.
         ///

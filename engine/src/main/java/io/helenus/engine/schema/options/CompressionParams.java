@@ -258,8 +258,4 @@ public record CompressionParams(
                 "ZstdCompressor.create() threw an error: %s %s"
                         .formatted(cause.getClass().getName(), cause.getMessage()));
     }
-
-    public boolean isEnabled() {
-        return algorithm != Algorithm.NONE;
-    }
 }

@@ -94,7 +94,7 @@ final class AgreementCodecPropertyTest {
 
     @Property(tries = 1000, seed = "1")
     void messagesComeBack(@ForAll("messages") AgreementMessage message) {
-        byte[] bytes = AgreementCodec.encode(message);
+        byte[] bytes = AgreementCodec.encode(message, MessagingVersion.CURRENT);
         assertThat(AgreementCodec.decode(ByteBuffer.wrap(bytes))).isEqualTo(message);
         for (int length = 0; length < bytes.length; length++) {
             byte[] cut = Arrays.copyOf(bytes, length);
@@ -106,7 +106,7 @@ final class AgreementCodecPropertyTest {
     @Property(tries = 2000, seed = "1")
     void aDamagedMessageIsRefusedOrIsAnother(
             @ForAll("messages") AgreementMessage message, @ForAll int at, @ForAll byte value) {
-        byte[] bytes = AgreementCodec.encode(message);
+        byte[] bytes = AgreementCodec.encode(message, MessagingVersion.CURRENT);
         bytes[Math.floorMod(at, bytes.length)] = value;
         decodeOrRefuse(bytes);
     }

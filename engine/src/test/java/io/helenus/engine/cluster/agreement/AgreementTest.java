@@ -56,7 +56,7 @@ final class AgreementTest {
             Driver driver = new Driver(number);
             driver.disk.add(
                     new AgreementRecord.Snapshot(ByteBuffer.wrap(ClusterCodec.encode(state))));
-            driver.agreement.restore(driver.disk, 0);
+            driver.agreement.restore(driver.disk, 0, (_, _) -> {});
             return driver;
         }
 
@@ -134,7 +134,7 @@ final class AgreementTest {
         Driver one = Driver.of(1, first());
         one.took(one.agreement.propose(PROPOSAL, ddl(CREATE), 0)); // and the process ends
         Driver again = new Driver(1);
-        again.agreement.restore(one.disk, 0);
+        again.agreement.restore(one.disk, 0, (_, _) -> {});
         assertThat(again.state().epochOf(PROPOSAL)).isEqualTo(2);
         assertThat(again.state().schema().keyspace("ks")).isNotNull();
         again.took(again.agreement.propose(PROPOSAL, ddl(CREATE), 0));
@@ -251,7 +251,7 @@ final class AgreementTest {
         assertThat(two.of(AgreementEffect.Applied.class).getFirst().after().hash())
                 .isEqualTo(members(3).hash());
         Driver again = new Driver(2);
-        again.agreement.restore(two.disk, 0);
+        again.agreement.restore(two.disk, 0, (_, _) -> {});
         assertThat(again.state().epoch()).isEqualTo(7);
     }
 
@@ -319,7 +319,7 @@ final class AgreementTest {
         assertThat(one.outcome()).isInstanceOf(Outcome.Committed.class);
         assertThat(one.writes).isEqualTo(2);
         Driver again = new Driver(1);
-        again.agreement.restore(one.disk, 0);
+        again.agreement.restore(one.disk, 0, (_, _) -> {});
         assertThat(again.state().hash()).isEqualTo(one.state().hash());
         assertThat(again.state().epochOf(PROPOSAL)).isNull();
     }
@@ -497,7 +497,8 @@ final class AgreementTest {
                 .isThrownBy(() ->
                         agreement.restore(
                                 List.of(new AgreementRecord.Promised(2, new Ballot(1, host(1), 1))),
-                                0))
+                                0,
+                                (_, _) -> {}))
                 .withMessageContaining("has no state");
         LogEntry later =
                 new LogEntry(
@@ -515,7 +516,8 @@ final class AgreementTest {
                                                         ByteBuffer.wrap(
                                                                 ClusterCodec.encode(first()))),
                                                 new AgreementRecord.Decided(later)),
-                                        0))
+                                        0,
+                                        (_, _) -> {}))
                 .withMessageContaining("where epoch 2 is next");
     }
 }

@@ -63,7 +63,9 @@ final class ClusterSchedulingTest {
         TestNode(int index) {
             self = Endpoint.of("10.0.0." + (index + 1), 7000);
             byEndpoint.put(self, this);
-            messenger = new Messenger(this, cpu::nanoTime, cpu, () -> 1, new SplittableRandom(1));
+            messenger =
+                    new Messenger(
+                            this, cpu::nanoTime, cpu, () -> 1, _ -> true, new SplittableRandom(1));
             scheduler.connect(
                     messenger,
                     () ->

@@ -52,7 +52,8 @@ final class MessengerTest {
     private final List<String> heard = new ArrayList<>();
     private long epoch = 7;
     private final Messenger messenger =
-            new Messenger(wire, time::nanoTime, time, () -> epoch, new SplittableRandom(1));
+            new Messenger(
+                    wire, time::nanoTime, time, () -> epoch, _ -> true, new SplittableRandom(1));
 
     private final ResponseHandler noting =
             new ResponseHandler() {
@@ -90,7 +91,13 @@ final class MessengerTest {
         messenger.onMessage(
                 from,
                 new Message(
-                        request.verb(), kind, request.id(), 9, time.nanoTime() + SECOND, payload),
+                        request.verb(),
+                        MessagingVersion.OLDEST,
+                        kind,
+                        request.id(),
+                        9,
+                        time.nanoTime() + SECOND,
+                        payload),
                 () -> heard.add("done"));
     }
 
@@ -215,7 +222,14 @@ final class MessengerTest {
     }
 
     private Message incoming(Kind kind, long id, long lifeNanos) {
-        return new Message(Verb.GOSSIP, kind, id, 3, time.nanoTime() + lifeNanos, bytes("q"));
+        return new Message(
+                Verb.GOSSIP,
+                MessagingVersion.OLDEST,
+                kind,
+                id,
+                3,
+                time.nanoTime() + lifeNanos,
+                bytes("q"));
     }
 
     private RemoteFailure sentFailure() {

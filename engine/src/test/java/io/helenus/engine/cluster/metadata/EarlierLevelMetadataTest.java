@@ -14,7 +14,10 @@ import io.helenus.engine.cluster.FeatureLevel;
 import io.helenus.engine.cluster.LogEntry;
 import io.helenus.engine.cluster.NodeState;
 import io.helenus.engine.cluster.Release;
+import io.helenus.engine.cluster.agreement.Agreement;
 import io.helenus.engine.cluster.agreement.AgreementRecord;
+import io.helenus.engine.cluster.agreement.AgreementRules;
+import io.helenus.engine.cluster.agreement.AgreementSettings;
 import io.helenus.engine.storage.metadatalog.MetadataLog;
 import io.helenus.engine.storage.metadatalog.NioMetadataFiles;
 import io.helenus.engine.storage.metadatalog.NodeIdentity;
@@ -69,11 +72,21 @@ final class EarlierLevelMetadataTest {
         ClusterState state = snapshot(level);
         try (MetadataLog log = MetadataLog.open(new NioMetadataFiles(directory), new Random(1))) {
             NodeIdentity identity = new NodeIdentity(host(1), "Test", List.of());
-            records.rewrite(
+            List<AgreementRecord> first =
                     List.of(
                             new AgreementRecord.Snapshot(
-                                    ByteBuffer.wrap(ClusterCodec.encode(state)))),
-                    state.featureLevel());
+                                    ByteBuffer.wrap(ClusterCodec.encode(state))));
+            Agreement agreement =
+                    new Agreement(
+                            AgreementSettings.DEFAULT,
+                            AgreementRules.STANDARD,
+                            host(1),
+                            state.node(host(1)).endpoint(),
+                            new Random(1),
+                            List.of());
+            agreement.restore(first, 0, (_, _) -> {});
+            AgreementLog records = new AgreementLog(log, identity, agreement, () -> 0, () -> {});
+            assertThat(records.rewrite(1, first, null, 0)).isNull();
             for (String cql : AFTER_SNAPSHOT) {
                 LogEntry entry =
                         ClusterFixture.entry(
@@ -81,7 +94,7 @@ final class EarlierLevelMetadataTest {
                 records.add(entry.epoch(), new AgreementRecord.Decided(entry));
                 state = state.apply(entry);
             }
-            long _ = records.force();
+            assertThat(records.write()).isEmpty();
         }
         var _ =
                 GoldenFile.requireSame(

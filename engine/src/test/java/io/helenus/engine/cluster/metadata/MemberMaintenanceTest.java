@@ -50,7 +50,7 @@ final class MemberMaintenanceTest {
                     1,
                     _ -> new ClusterTransformation.Register(LevelThreeFixture.node(number, "a1")));
             commit(1, _ -> new ClusterTransformation.FinishJoin(host(number)));
-            var _ = cluster.await(service(1).propose(ClusterPlans.fillMembers()));
+            var _ = cluster.await(service(1).propose(ClusterFixture.fillMembers()));
         }
         cluster.run(SECOND);
     }

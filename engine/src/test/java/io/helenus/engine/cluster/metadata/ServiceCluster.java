@@ -1,7 +1,6 @@
 package io.helenus.engine.cluster.metadata;
 
 import io.helenus.engine.cluster.ClusterFixture;
-import io.helenus.engine.cluster.ClusterPlans;
 import io.helenus.engine.cluster.ClusterState;
 import io.helenus.engine.cluster.ClusterTransformation;
 import io.helenus.engine.cluster.agreement.AgreementSettings;
@@ -187,6 +186,7 @@ final class ServiceCluster implements AutoCloseable {
                             () -> nanos,
                             ServiceCluster.this::after,
                             service::epoch,
+                            _ -> true,
                             new Random(number));
             service.whenForked(why -> forked = why);
             RestoreGuard guard =
@@ -268,7 +268,7 @@ final class ServiceCluster implements AutoCloseable {
                 await(
                         member.service.propose(_ ->
                                 new ClusterTransformation.FinishJoin(ClusterFixture.host(number))));
-        var _ = await(member.service.propose(ClusterPlans.fillMembers()));
+        var _ = await(member.service.propose(ClusterFixture.fillMembers()));
         run(SECOND);
         if (!member.service.state().members().equals(joined.members())) {
             throw new AssertionError("not joined: " + member.service.state());

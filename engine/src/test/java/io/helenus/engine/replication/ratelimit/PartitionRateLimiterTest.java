@@ -48,6 +48,7 @@ final class PartitionRateLimiterTest {
                             time::nanoTime,
                             time,
                             () -> 0,
+                            _ -> true,
                             new SplittableRandom(self));
             PartitionRateLimiter limiter =
                     new PartitionRateLimiter(() -> peers, time::nanoTime, time);

@@ -21,7 +21,8 @@ final class PartitionStateCodecTest {
     private static final Receipt RECEIPT = new Receipt(new byte[] {1, 2}, new byte[] {3}, 14);
     private static final PartitionState FREE =
             new PartitionState(15, 16, 17, List.of(-12L, 18L), null, RECEIPT);
-    private static final PartitionState LOCKED = FREE.heldBy(new Lock(LEASE, address(1)));
+    private static final PartitionState LOCKED =
+            FREE.heldBy(new Lock(LEASE, address(1), List.of()));
     private static final PartitionState COMMITTED =
             FREE.heldBy(
                     new CommitRecord(
@@ -30,7 +31,8 @@ final class PartitionStateCodecTest {
                             20,
                             List.of(
                                     new Write(address(2), new byte[] {4, 5, 6}, null),
-                                    new Write(address(3), new byte[0], RECEIPT))));
+                                    new Write(address(3), new byte[0], RECEIPT)),
+                            List.of()));
 
     private static PartitionAddress address(int key) {
         byte[] partition = {0, 0, 0, 0, 0, 0, 0, 9, 0, 1, (byte) key};

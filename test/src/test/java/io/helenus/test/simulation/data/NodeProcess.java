@@ -385,7 +385,8 @@ public final class NodeProcess {
                         random,
                         GossipRules.STANDARD);
         Messenger messages =
-                new Messenger(transport, this::nanoTime, this::later, epochs::epoch, random);
+                new Messenger(
+                        transport, this::nanoTime, this::later, epochs::epoch, _ -> true, random);
         GossipService service =
                 new GossipService(
                         gossiper,
@@ -617,7 +618,8 @@ public final class NodeProcess {
                                 nanoTime() + left,
                                 ByteBuffer.wrap(payload),
                                 sent.route(),
-                                null);
+                                null,
+                                Message.NO_LEVEL);
                 transport.receiver().onMessage(from, message, () -> {});
             }
         });

@@ -5,7 +5,6 @@ import io.helenus.engine.cluster.messaging.MessagingFormatException;
 import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Route;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -60,14 +59,6 @@ final class Frame {
             long epoch,
             long sentNanos,
             long lifeNanos) {}
-
-    /// A frame of its own.
-    static ByteBuf encode(
-            ByteBufAllocator allocator, Message message, boolean compressible, long nowNanos) {
-        ByteBuf out = allocator.buffer(BYTES + message.bodyBytes());
-        encode(out, message, compressible, nowNanos);
-        return out;
-    }
 
     /// Appends a frame.
     ///

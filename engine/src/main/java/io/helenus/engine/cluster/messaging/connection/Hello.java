@@ -34,13 +34,8 @@ public final class Hello {
         return bytes(kind, kind == STREAMING ? MessagingVersion.CURRENT : 0);
     }
 
-    /// What the other side answers.
-    public static ByteBuffer answer(int status) {
-        return bytes(status, 0);
-    }
-
     /// The response to a hello that offered a [MessagingVersion], or 0.
-    static ByteBuffer answer(int status, int offered) {
+    public static ByteBuffer answer(int status, int offered) {
         return bytes(status, status == ACCEPTED ? Math.min(offered, MessagingVersion.CURRENT) : 0);
     }
 

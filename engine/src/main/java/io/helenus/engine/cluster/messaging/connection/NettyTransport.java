@@ -43,28 +43,6 @@ public final class NettyTransport implements MessageTransport, AutoCloseable {
     private final InboundConnections inbound;
     private volatile boolean closed;
 
-    /// A transport that presents no host id and checks none.
-    public NettyTransport(
-            String clusterName,
-            Endpoint self,
-            MessagingOptions options,
-            Sockets sockets,
-            LongSupplier nanoTime,
-            Timer timer,
-            RandomGenerator random,
-            Runnable onContact) {
-        this(
-                clusterName,
-                self,
-                HostDirectory.NONE,
-                options,
-                sockets,
-                nanoTime,
-                timer,
-                random,
-                onContact);
-    }
-
     /// @param clusterName only nodes of the same cluster are talked to
     /// @param self where others reach this node
     /// @param sockets run the connections

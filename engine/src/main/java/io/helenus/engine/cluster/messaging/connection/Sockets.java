@@ -14,13 +14,4 @@ public record Sockets(
         EventLoopGroup loops,
         Class<? extends ServerChannel> server,
         Class<? extends Channel> client,
-        InternodeTls tls) {
-
-    /// Without TLS.
-    public Sockets(
-            EventLoopGroup loops,
-            Class<? extends ServerChannel> server,
-            Class<? extends Channel> client) {
-        this(loops, server, client, InternodeTls.off(loops.ticker()::nanoTime));
-    }
-}
+        InternodeTls tls) {}

@@ -11,28 +11,13 @@ import java.util.function.Consumer;
 
 /// Finds the leaves in which one replica's Merkle tree differs from the local one, with one round trip per level. One
 /// thread, which it blocks.
-final class TreeDescent {
+record TreeDescent(
+        SessionClient client, RowTree local, ReplicaNode replica, Consumer<KeyRange> differing) {
     /// Up to this many leaf hashes cost less than another level.
     private static final int LEAVES_SENT = 6;
 
     /// A node whose hashes differ, with the replica's hash.
     private record Node(long id, long hash) {}
-
-    private final SessionClient client;
-    private final RowTree local;
-    private final ReplicaNode replica;
-    private final Consumer<KeyRange> differing;
-
-    TreeDescent(
-            SessionClient client,
-            RowTree local,
-            ReplicaNode replica,
-            Consumer<KeyRange> differing) {
-        this.client = client;
-        this.local = local;
-        this.replica = replica;
-        this.differing = differing;
-    }
 
     /// @param rootHash of the replica
     void run(long rootHash) throws ReplicaSyncException {

@@ -34,7 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /// Stores this node's clock limit, holds and fenced feeds as rows of `system.paxos`; see the package. Any thread. Reads block.
-final class HorizonRows {
+record HorizonRows(StorageEngine storage, ReplicaWriter writes) {
     private static final TableSchema TABLE = SystemSchema.paxos();
     private static final int VALUE = Objects.requireNonNull(TABLE.column("proposal")).id();
     private static final byte[] LIMIT = "change feed limit".getBytes(StandardCharsets.UTF_8);
@@ -47,14 +47,6 @@ final class HorizonRows {
     record Limit(long time, long timestamp) {}
 
     private record Cell(ByteBuffer value, long timestamp) {}
-
-    private final StorageEngine storage;
-    private final ReplicaWriter writes;
-
-    HorizonRows(StorageEngine storage, ReplicaWriter writes) {
-        this.storage = storage;
-        this.writes = writes;
-    }
 
     Limit readLimit() {
         List<Cell> cells = read(LIMIT);

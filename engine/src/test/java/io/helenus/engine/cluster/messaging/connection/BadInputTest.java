@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Message.Kind;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.cluster.messaging.connection.Handshake.Greeting;
@@ -139,12 +140,14 @@ final class BadInputTest {
         Message message =
                 new Message(
                         Verb.GOSSIP,
+                        MessagingVersion.OLDEST,
                         Kind.REQUEST,
                         id,
                         0,
                         now + TimeUnit.SECONDS.toNanos(30),
                         ByteBuffer.wrap(payload));
-        ByteBuf frame = Frame.encode(UnpooledByteBufAllocator.DEFAULT, message, false, now);
+        ByteBuf frame = UnpooledByteBufAllocator.DEFAULT.buffer();
+        Frame.encode(frame, message, false, now);
         byte[] bytes = ByteBufUtil.getBytes(frame);
         frame.release();
         return bytes;
@@ -199,6 +202,7 @@ final class BadInputTest {
     private static Message answer(Message request) {
         return new Message(
                 request.verb(),
+                MessagingVersion.OLDEST,
                 Kind.RESPONSE,
                 request.id(),
                 0,
@@ -236,7 +240,7 @@ final class BadInputTest {
     void aHelloOfAnotherTime(int version, int kind, int status) throws IOException {
         try (Socket socket = connect()) {
             write(socket, hello(version, kind));
-            assertThat(untilClosed(socket)).isEqualTo(bytes(Hello.answer(status)));
+            assertThat(untilClosed(socket)).isEqualTo(bytes(Hello.answer(status, 0)));
         }
     }
 

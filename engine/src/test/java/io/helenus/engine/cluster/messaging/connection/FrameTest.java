@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Message.Kind;
 import io.helenus.engine.cluster.messaging.MessagingFormatException;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Route;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.gossip.Endpoint;
@@ -38,7 +39,8 @@ final class FrameTest {
     private static final long NOW = 1_000_000_000L;
 
     private static byte[] encode(Message message, boolean compressible) {
-        ByteBuf frame = Frame.encode(UnpooledByteBufAllocator.DEFAULT, message, compressible, NOW);
+        ByteBuf frame = UnpooledByteBufAllocator.DEFAULT.buffer();
+        Frame.encode(frame, message, compressible, NOW);
         try {
             return ByteBufUtil.getBytes(frame);
         } finally {
@@ -49,7 +51,13 @@ final class FrameTest {
     private static Message message(Kind kind, byte[] payload) {
         long deadline = NOW + TimeUnit.SECONDS.toNanos(2);
         return new Message(
-                Verb.GOSSIP, kind, kind == Kind.ONE_WAY ? 0 : 42, 3, deadline, wrap(payload));
+                Verb.GOSSIP,
+                MessagingVersion.OLDEST,
+                kind,
+                kind == Kind.ONE_WAY ? 0 : 42,
+                3,
+                deadline,
+                wrap(payload));
     }
 
     private static ByteBuffer wrap(byte[] bytes) {
@@ -124,7 +132,17 @@ final class FrameTest {
             @ForAll boolean compressible) {
         for (Route route : List.of(new Route.Onward(nodes), new Route.PassedOn(nodes.getFirst()))) {
             Message message =
-                    new Message(Verb.GOSSIP, Kind.REQUEST, 1, 1, NOW, wrap(payload), route);
+                    new Message(
+                            Verb.GOSSIP,
+                            MessagingVersion.OLDEST,
+                            Kind.REQUEST,
+                            1,
+                            1,
+                            NOW,
+                            wrap(payload),
+                            route,
+                            null,
+                            Message.NO_LEVEL);
             ByteBuf in = Unpooled.wrappedBuffer(encode(message, compressible));
             Frame.Header header = Frame.header(in, LIMIT);
             assertThat(header.routed()).isTrue();

@@ -57,7 +57,14 @@ final class HostIdCheckTest {
 
     private static Message request(Verb verb, long id) {
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
-        return new Message(verb, Message.Kind.REQUEST, id, 1, deadline, ByteBuffer.allocate(0));
+        return new Message(
+                verb,
+                MessagingVersion.OLDEST,
+                Message.Kind.REQUEST,
+                id,
+                1,
+                deadline,
+                ByteBuffer.allocate(0));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.helenus.engine.cluster.messaging.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.helenus.engine.cluster.messaging.Message;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.Verb;
 import io.helenus.engine.config.Machine;
 import io.helenus.engine.config.Settings;
@@ -97,6 +98,7 @@ class InternodeTlsTest {
                 to.self(),
                 new Message(
                         Verb.GOSSIP,
+                        MessagingVersion.OLDEST,
                         Message.Kind.REQUEST,
                         1,
                         1,

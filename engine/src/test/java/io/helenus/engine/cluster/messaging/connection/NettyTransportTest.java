@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.helenus.engine.cluster.messaging.Message;
 import io.helenus.engine.cluster.messaging.Message.Kind;
 import io.helenus.engine.cluster.messaging.MessageTransport.DropReason;
+import io.helenus.engine.cluster.messaging.MessagingVersion;
 import io.helenus.engine.cluster.messaging.PeerStatistics;
 import io.helenus.engine.cluster.messaging.PeerStatistics.LaneStatistics;
 import io.helenus.engine.cluster.messaging.ResponsePath;
@@ -61,6 +62,7 @@ final class NettyTransportTest {
     private static Message message(Verb verb, long id, byte[] payload, long lifeNanos) {
         return new Message(
                 verb,
+                MessagingVersion.OLDEST,
                 Kind.REQUEST,
                 id,
                 11,
@@ -157,6 +159,7 @@ final class NettyTransportTest {
     private static Message answer(Message request, int bytes) {
         return new Message(
                 request.verb(),
+                MessagingVersion.OLDEST,
                 Kind.RESPONSE,
                 request.id(),
                 11,

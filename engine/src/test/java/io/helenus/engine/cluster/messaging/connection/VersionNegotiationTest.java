@@ -100,7 +100,7 @@ final class VersionNegotiationTest {
                 sender.transport.send(address, request(CURRENT, 2));
                 sender.transport.send(address, request(V2, 3));
                 try (Socket old = acceptFrom(listener, sender.self())) {
-                    write(old, Hello.answer(Hello.ACCEPTED));
+                    write(old, Hello.answer(Hello.ACCEPTED, 0));
                     write(
                             old,
                             Handshake.encode(new Reply(Handshake.Status.WELCOME, V2, false, "")));
